@@ -3,6 +3,7 @@ package io.quorumkeep.it.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumkeep.node.runtime.config.ConfigReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,8 +20,8 @@ import java.util.regex.Pattern;
  */
 final class HandbookSurface {
   private static final Path HANDBOOK = Path.of("../docs");
-  private static final Pattern KEY = row("([A-Za-z.\\[\\]]+)", "[^|]*", "`?([A-Z_]*)`?");
-  private static final Pattern REASON = row("([A-Z_]+)", "([A-Z_]+)");
+  private static final Pattern KEY = row("([A-Za-z.\\[\\]]+)", "[^|]*");
+  private static final Pattern REASON = row("([A-Z_]+)", "([A-Z_]+)[^|]*");
   private static final Pattern METRIC = row("(quorumkeep_[a-z_]+)", "([a-z]+)", "([^|]*)");
   private static final Pattern LABEL = Pattern.compile("`([a-z_]+)`");
   private static final Pattern SETTING = Pattern.compile("`(QUORUMKEEP_[A-Z_]+)`");
@@ -32,9 +33,7 @@ final class HandbookSurface {
   static Set<String> lines() {
     HandbookSurface surface = new HandbookSurface();
     matches(
-        "reference/configuration.md",
-        KEY,
-        row -> surface.lines.add(("key " + row.group(1) + " " + row.group(2)).strip()));
+        "reference/configuration.md", KEY, row -> surface.lines.add(withVariable(row.group(1))));
     matches("reference/cli.md", SETTING, name -> surface.lines.add("setting " + name.group(1)));
     matches(
         "reference/errors.md",
@@ -43,6 +42,11 @@ final class HandbookSurface {
     matches("reference/metrics.md", METRIC, surface::addMetric);
     surface.addFields("audit record", auditRecord());
     return surface.lines;
+  }
+
+  /** The fields of a list have no variable. */
+  private static String withVariable(String key) {
+    return "key " + key + (key.contains("[]") ? "" : " " + ConfigReader.variableName(key));
   }
 
   /** A row of a table that begins with these cells, the first of them as code. */

@@ -315,7 +315,7 @@ final class KeyStatesDocument {
   }
 
   private static String permissions() {
-    StringBuilder table = new StringBuilder("| permission | number | methods |\n" + line(3));
+    StringBuilder table = new StringBuilder("| permission | methods |\n" + line(2));
     for (Permission permission : Permission.values()) {
       StringJoiner methods = new StringJoiner(", ");
       for (MethodDescriptor method : methods()) {
@@ -326,12 +326,7 @@ final class KeyStatesDocument {
       if (methods.length() == 0) {
         throw new AssertionError("no method asks for " + permission);
       }
-      table
-          .append(
-              row("`" + permission + "`")
-                  .add(Integer.toString(permission.number()))
-                  .add(methods.toString()))
-          .append('\n');
+      table.append(row("`" + permission + "`").add(methods.toString())).append('\n');
     }
     return table.toString();
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Pins the workarounds in docs/internals/ratis.md that no other test depends on. */
+/** Pins the workarounds in raft/README.md that no other test depends on. */
 class RatisWorkaroundsTest {
   @TempDir Path directory;
 

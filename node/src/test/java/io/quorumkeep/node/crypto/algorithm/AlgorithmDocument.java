@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /** Makes the tables of docs/reference/algorithms.md from the catalog. */
@@ -54,9 +55,9 @@ final class AlgorithmDocument {
   }
 
   /** One row for each scheme. */
+  /** Schemes with the same use and key types share a row. */
   static String schemes() {
-    StringBuilder table =
-        new StringBuilder("| number | scheme | use | key types |\n| ---: | --- | --- | --- |\n");
+    Map<String, StringJoiner> rows = new LinkedHashMap<>();
     List<Scheme> schemes = new ArrayList<>(SchemeRegistry.all());
     schemes.sort(Comparator.comparingInt(Scheme::number));
     for (Scheme scheme : schemes) {
@@ -65,15 +66,13 @@ final class AlgorithmDocument {
               .sorted()
               .map(label -> "`" + label + "`")
               .collect(Collectors.joining(", "));
-      table.append(
-          String.format(
-              Locale.ROOT,
-              "| %d | %s | %s | %s |%n",
-              scheme.number(),
-              scheme.name(),
-              use(scheme),
-              labels));
+      rows.computeIfAbsent(use(scheme) + " | " + labels, first -> new StringJoiner(", "))
+          .add(scheme.name() + " (" + scheme.number() + ")");
     }
+    StringBuilder table =
+        new StringBuilder(
+            "| schemes, with their numbers | use | key types |\n| --- | --- | --- |\n");
+    rows.forEach((rest, names) -> table.append("| " + names + " | " + rest + " |\n"));
     return table.toString();
   }
 

@@ -36,11 +36,8 @@ final class ErrorDocument {
 
       ## All reasons
 
-      This table is generated from `ErrorCatalog`, and `ErrorCatalogTest` compares the two. Run that test with
-      `-Dquorumkeep.regenerate=true` to regenerate this page.
-
-      | reason | code | retry after | meaning | what to do |
-      |---|---|---|---|---|
+      | reason | code | meaning | what to do |
+      |---|---|---|---|
       """;
 
   private ErrorDocument() {}
@@ -53,8 +50,7 @@ final class ErrorDocument {
           .append(error.name())
           .append("` | ")
           .append(error.code())
-          .append(" | ")
-          .append(pause == null ? "" : pause.toMillis() + " ms")
+          .append(pause == null ? "" : ", retry after " + pause.toMillis() + " ms")
           .append(" | ")
           .append(error.meaning())
           .append(" | ")
