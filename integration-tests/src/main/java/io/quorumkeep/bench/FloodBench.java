@@ -95,14 +95,14 @@ public final class FloodBench implements Callable<Integer> {
     Path directory = Files.createTempDirectory("quorumkeep-bench-");
     ClusterOptions options = new ClusterOptions(3, null, ClusterOptions.FULL_SPEED, Map.of());
     try (LocalCluster cluster = LocalCluster.create(directory, options).openHttp().start()) {
-      return run(cluster).stream().allMatch(Latencies::isGood) ? 0 : 1;
+      return run(cluster, Flood.Kind.values()).stream().allMatch(Latencies::isGood) ? 0 : 1;
     } finally {
       BenchMain.remove(directory);
     }
   }
 
   /** Returns what the quiet caller saw beside each flood. */
-  List<Latencies> run(LocalCluster cluster) throws InterruptedException {
+  List<Latencies> run(LocalCluster cluster, Flood.Kind... kinds) throws InterruptedException {
     BenchRequests requests = new BenchRequests(KEYS, KEYS);
     BenchChannels.Identity flooder = addFlooder(cluster);
     List<String> urls =
@@ -114,7 +114,7 @@ public final class FloodBench implements Callable<Integer> {
         HttpNodes http = new HttpNodes(urls, BenchChannels.Identity.ofAdmin(cluster))) {
       grpc.createKeys(KEYS);
       say("no flood: " + ask(grpc, http, Math.max(1, warmup)));
-      for (Flood.Kind kind : Flood.Kind.values()) {
+      for (Flood.Kind kind : kinds) {
         try (Flood flood = new Flood(kind, cluster.leader(), flooder, requests)) {
           List<Latencies> seen = ask(grpc, http, seconds);
           say(kind.label() + ", " + flood.answered() / seconds + "/s: " + seen);

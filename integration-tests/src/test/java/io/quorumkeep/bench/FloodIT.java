@@ -11,18 +11,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The floods of {@code bench flood}, for a few seconds each. Latency is left to that command. */
+/**
+ * The floods of calls of {@code bench flood}, for a few seconds each. Latency, and floods of
+ * connections, which need warm nodes, are left to that command.
+ */
 @Alone
 class FloodIT {
   @Test
   void givenACallerThatFloodsTheLeader_whenAnotherAsksAllNodes_thenItLosesNoCall(
       @TempDir Path directory) throws InterruptedException {
     FloodBench bench = new FloodBench();
-    new CommandLine(bench).parseArgs("--warmup", "4", "--seconds", "3");
+    new CommandLine(bench).parseArgs("--warmup", "4", "--seconds", "4");
 
     try (LocalCluster cluster =
         LocalCluster.create(directory, ClusterOptions.threeNodes()).openHttp().start()) {
-      assertThat(bench.run(cluster)).hasSize(10).allMatch(seen -> seen.lost() == 0);
+      assertThat(bench.run(cluster, Flood.Kind.STREAMS, Flood.Kind.BATCHES, Flood.Kind.HTTP))
+          .hasSize(6)
+          .allMatch(seen -> seen.lost() == 0);
     }
   }
 }
