@@ -81,7 +81,8 @@ class Kubelet:
                     continue
                 self.bind(name)
                 # Binding adds the zone of the host.
-                self.machine.labels[name] = json.loads(kubectl("get", "pod", name, "--output", "json"))["metadata"].get("labels", {})
+                bound = json.loads(kubectl("get", "pod", name, "--output", "json"))
+                self.machine.labels[name] = bound["metadata"].get("labels", {})
                 self.begun.add(uid)
                 if pod["spec"]["restartPolicy"] == "Never":
                     self.jobs[name] = pod["spec"].get("initContainers", []) + pod["spec"]["containers"]

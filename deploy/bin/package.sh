@@ -115,10 +115,10 @@ stage_licenses() { # DIR FOLDER-OF-JARS
 stage_docs() { # DIR
   local page link
   mkdir -p "$1"
-  (cd "$root" && cp -r --parents docs ./*.md ./*/README.md "$1")
+  (cd "$root" && cp -r --parents docs ./*.md {raft,integration-tests}/README.md "$1")
   while IFS=: read -r page link; do
     link=$(realpath -m --relative-to="$root" "$root/$(dirname "$page")/${link#](}")
     [ -e "$1/$link" ] ||
       tar -c -C "$root" --exclude target --exclude node_modules "$link" | tar -x -C "$1" || die "$page links to $link, which is missing"
-  done < <(cd "$root" && grep -roE --include '*.md' '\]\([^)#: ]+[)#]' docs ./*.md ./*/README.md | sed 's/[)#]$//')
+  done < <(cd "$root" && grep -roE --include '*.md' '\]\([^)#: ]+[)#]' docs ./*.md {raft,integration-tests}/README.md | sed 's/[)#]$//')
 }
