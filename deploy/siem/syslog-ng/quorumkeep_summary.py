@@ -57,7 +57,8 @@ def is_counted(record: Record, line: bytes) -> bool:
     operation, resource = record["api"]["operation"], record["resources"][0]
     if record["status_id"] != 1 or operation not in ROUTINE or len(line) > MAX_RECORD_BYTES:
         return False
-    key = (record["time"] // 60_000, record["actor"]["user"]["uid"], operation, resource["uid"], resource.get("version"))
+    minute, principal = record["time"] // 60_000, record["actor"]["user"]["uid"]
+    key = (minute, principal, operation, resource["uid"], resource.get("version"))
     with lock:
         group = groups.get(key)
         if group is None:

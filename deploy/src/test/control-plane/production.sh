@@ -1,6 +1,6 @@
 # The scenario "production": runs the commands for Kubernetes in docs/operations/production.md, with the release's
 # image, charts and command line. deploy/bin/control-plane sources this file, and runs it in a scratch directory.
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2016,SC2034,SC2154
 
 most_commands=12
 
@@ -36,11 +36,12 @@ production() {
 
 unpack_release() {
   cp "$release"/*.tgz .
-  tar -xf "$release"/quorumkeep-cli-*.tar.gz
+  mkdir cli
+  tar -xf "$release"/quorumkeep-cli-*.tar.gz --strip-components 1 -C cli
   tar -xf quorumkeep-[0-9]*.tgz --strip-components 1 quorumkeep/values-production.yaml
   image=$(echo "$release"/quorumkeep-image-*-"$(dpkg --print-architecture)".tar)
   # shellcheck disable=SC2317,SC2329
-  quorumkeep() { "$state"/quorumkeep-cli-*/bin/quorumkeep "$@"; }
+  quorumkeep() { "$state/cli/bin/quorumkeep" "$@"; }
 }
 
 # What the page expects to exist. One certificate serves all of them.

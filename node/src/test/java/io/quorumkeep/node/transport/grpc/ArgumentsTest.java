@@ -98,7 +98,7 @@ class ArgumentsTest {
         "recipient_usage_period",
         key().setOriginatorUsagePeriod(seconds(10)).setRecipientUsagePeriod(seconds(5)));
     assertKeyRefused(
-        "INVALID_ARGUMENT", "recipient_usage_period", key().setRecipientUsagePeriod(seconds(5)));
+        "INVALID_ARGUMENT", "originator_usage_period", key().setRecipientUsagePeriod(seconds(5)));
   }
 
   private static Duration seconds(long seconds) {
