@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
+import com.google.protobuf.ByteString;
 import io.quorumkeep.node.api.ApiGateway;
 import io.quorumkeep.node.api.CryptoDispatcher;
 import io.quorumkeep.node.api.KeyHandleProvider;
@@ -17,6 +18,7 @@ import io.quorumkeep.node.cluster.health.ClockSkewMonitor;
 import io.quorumkeep.node.cluster.health.ElectionMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.cluster.health.MemberProbe;
+import io.quorumkeep.node.cluster.health.MemberReports;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.domain.production.NodeSetup;
@@ -62,6 +64,7 @@ import io.quorumkeep.node.state.query.HealthSnapshot;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftNode;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -106,6 +109,7 @@ public final class Replica implements AutoCloseable {
   private final ReplicaServiceFactory factory;
   private final MembershipServices members;
   private final ClockSkewMonitor clocks;
+  private final MemberReports reports;
   private final FaultReportHandler faults;
   private final RowScrubber rowScrubber;
   private final LeaderMonitor fitness;
@@ -161,6 +165,7 @@ public final class Replica implements AutoCloseable {
     this.clocks =
         new ClockSkewMonitor(
             members::others, settings.maxClockOffset(), thread(ThreadRole.LEADER_FITNESS), time);
+    this.reports = new MemberReports(this::report, time);
     this.elections = factory.newElectionMonitor(this::raft, clocks);
     this.sealing = SealArea.of(factory, members);
     this.formation = FormationArea.of(factory, members, this::raft);
@@ -205,14 +210,23 @@ public final class Replica implements AutoCloseable {
 
   private Map<String, PeerChannel.Handler> peerHandlers() {
     Map<String, PeerChannel.Handler> handlers = new LinkedHashMap<>(commit.peerHandlers());
-    handlers.put(
-        ClockSkewMonitor.METHOD,
-        (caller, request) -> CompletableFuture.completedFuture(clocks.read()));
+    handlers.put(ClockSkewMonitor.METHOD, this::answerPoll);
     handlers.put(MemberProbe.METHOD, MemberProbe.handler(() -> raft().log().status()));
     handlers.put(ReadBarrier.METHOD, (caller, nothing) -> catchUp.onAsk());
     handlers.putAll(members.handlers());
     areas.forEach(area -> area.addHandlers(handlers));
     return handlers;
+  }
+
+  private MemberReports.Report report() {
+    return new MemberReports.Report(
+        readiness().problems().isEmpty(), commit.cpuWait().ofThisNode());
+  }
+
+  private CompletableFuture<ByteString> answerPoll(PeerId member, ByteString report) {
+    reports.receive(member, report);
+    commit.cpuWait().setOfOthers(reports.cpuWaitOfMost());
+    return CompletableFuture.completedFuture(clocks.read());
   }
 
   private void startParts() {
@@ -221,7 +235,7 @@ public final class Replica implements AutoCloseable {
     rowScrubber.start();
     comparator.start(raft.log(), raft.channel());
     PeerChannel comparing = comparator.exchange().piggybackOn(raft.channel());
-    clocks.start(comparing);
+    clocks.start(reports.piggybackOn(comparing));
     elections.start();
     commit.start(raft.log(), comparing, clocks);
     areas.forEach(area -> area.start(raft));
@@ -327,6 +341,7 @@ public final class Replica implements AutoCloseable {
         new ClusterView.News(
             clocks::lastHeard,
             readiness()::problems,
+            this::whyOffloaded,
             formation.seeds()::warning,
             elections::isStalled,
             () -> faults.faults(clocks.lastHeard()),
@@ -352,6 +367,11 @@ public final class Replica implements AutoCloseable {
   String whyNotFormed() {
     String problem = members.problem();
     return problem.isEmpty() ? formation.problem() : problem;
+  }
+
+  /** Why callers should choose another node; empty if they should not. */
+  String whyOffloaded() {
+    return reports.whyOffloaded(raft.log().status().isLeader());
   }
 
   /** Why this node is sealed, if it is. */

@@ -38,6 +38,7 @@ final class NodeSelector<N> {
     private final N id;
     private boolean ready;
     private boolean nearby;
+    private boolean offloaded;
     private long startedNanos;
     private boolean probing;
     private long nextProbeNanos;
@@ -89,6 +90,7 @@ final class NodeSelector<N> {
     node.probing = false;
     node.ready = status != null && status.getProblemsCount() == 0;
     node.nearby = status != null && !site.isEmpty() && site.equals(status.getSite());
+    node.offloaded = status != null && status.getOffloaded();
     node.nextProbeNanos = now + (node.ready ? PROBE_INTERVAL_NANOS : UNREADY_PROBE_INTERVAL_NANOS);
     if (status != null && status.hasUptime()) {
       double uptimeNanos = status.getUptime().getSeconds() * 1e9 + status.getUptime().getNanos();
@@ -102,13 +104,22 @@ final class NodeSelector<N> {
    * @param elsewhere avoids the client's site, or else the node that was picked last
    */
   N pick(boolean elsewhere, long now) {
+    return pick(elsewhere, node -> true, now);
+  }
+
+  /** As {@link #pick}, but avoids a leader that asks for it. A batch costs little to serve. */
+  N pickForBatch(boolean elsewhere, long now) {
+    return pick(elsewhere, node -> !node.offloaded, now);
+  }
+
+  private N pick(boolean elsewhere, Predicate<Node> preferred, long now) {
     List<Node> candidates = List.copyOf(nodes.values());
     if (prefersSite(now)) {
       candidates = narrow(candidates, node -> (node.nearby && node.ready) != elsewhere);
     } else if (elsewhere) {
       candidates = narrow(candidates, node -> !node.equals(last));
     }
-    candidates = narrow(candidates, node -> node.ready);
+    candidates = narrow(narrow(candidates, node -> node.ready), preferred);
     Node picked = candidates.get(0);
     for (Node node : candidates) {
       node.nextTurn = Math.max(node.nextTurn, turn);

@@ -107,8 +107,12 @@ final class SiteAwarePicker {
       if (reconnects) {
         nextReconnectNanos = now + RECONNECT_INTERVAL.toNanos();
       }
-      picked =
-          Objects.requireNonNull(connected.get(selector.pick(options.getOption(OTHER_SITE), now)));
+      boolean elsewhere = options.getOption(OTHER_SITE);
+      Subchannel node =
+          BatchFormat.isBatchCall(args.getMethodDescriptor())
+              ? selector.pickForBatch(elsewhere, now)
+              : selector.pick(elsewhere, now);
+      picked = Objects.requireNonNull(connected.get(node));
     }
     due.forEach(node -> probe(node, options.getOption(CHANNEL), caller.site()));
     if (reconnects) {

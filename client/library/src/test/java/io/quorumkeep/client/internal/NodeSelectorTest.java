@@ -81,6 +81,19 @@ class NodeSelectorTest {
     assertThat(selector.dueForProbe(now)).containsExactly("b", "c");
   }
 
+  @Test
+  void givenAnOffloadedLeader_whenCalling_thenItGetsBatchesOnlyIfNoOtherIsReady() {
+    selector.probed("a", OLDER_BUILD.toBuilder().setOffloaded(true).build(), "", now);
+    selector.probed("b", OLDER_BUILD, "", now);
+    selector.probed("c", null, "", now);
+
+    assertThat(Stream.generate(() -> selector.pickForBatch(false, now)).limit(10))
+        .containsOnly("b");
+    assertThat(callsOfThousandTo("a")).isCloseTo(500, within(1));
+    selector.probed("b", null, "", now);
+    assertThat(selector.pickForBatch(false, now)).isEqualTo("a");
+  }
+
   private static GetNodeStatusResponse startedNow() {
     return GetNodeStatusResponse.newBuilder()
         .setSite("near")

@@ -29,6 +29,7 @@ final class GetNodeStatusOperation
             .setTerm(status.term())
             .setCommitIndex(status.commitIndex())
             .setAppliedIndex(status.appliedIndex())
+            .setOffloaded(!news.offload().get().isEmpty())
             .setElectionStalled(news.stalled().getAsBoolean())
             .addAllProblems(news.problems().get());
     String warning = news.warning().get();

@@ -21,4 +21,9 @@ public record HealthCheck(String name, Supplier<String> problem, boolean require
   public static HealthCheck warning(String name, Supplier<String> problem) {
     return new HealthCheck(name, problem, false);
   }
+
+  /** A warning always passes. */
+  public boolean passes() {
+    return !required || problem.get().isEmpty();
+  }
 }

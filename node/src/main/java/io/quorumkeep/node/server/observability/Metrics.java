@@ -326,6 +326,15 @@ public final class Metrics implements AutoCloseable {
         .register(registry);
   }
 
+  /** Shows how long this node's threads wait for a CPU. To be called once. */
+  public void watchCpuWait(Supplier<Duration> wait) {
+    Gauge.builder("quorumkeep.cpu.wait", () -> wait.get().toNanos() / 1e9)
+        .description("How late this node's timers have recently fired under load")
+        .baseUnit("seconds")
+        .strongReference(true)
+        .register(registry);
+  }
+
   /** Shows how long ago all files were last read. To be called once. */
   public void watchDiskScrub(Supplier<Duration> age) {
     Gauge.builder("quorumkeep.disk.scrub.age", () -> age.get().toSeconds())

@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -39,7 +40,7 @@ public final class OperationsServer implements AutoCloseable {
   private final PageServer server;
   private volatile Sources sources;
   private volatile @Nullable Supplier<String> digest;
-  private volatile List<HealthCheck> offload = List.of();
+  private volatile @Nullable List<HealthCheck> preference;
 
   private record Sources(Metrics metrics, List<HealthCheck> live, List<HealthCheck> ready) {
     Sources {
@@ -100,15 +101,15 @@ public final class OperationsServer implements AutoCloseable {
     digest = source;
   }
 
-  /** Adds a check that only {@code /preferred} has. */
-  public void serveOffload(HealthCheck check) {
-    offload = List.of(check);
+  /** Gives {@code /preferred} its own checks. Until then it has those of {@code /readyz}. */
+  public void servePreference(List<HealthCheck> checks) {
+    preference = checks;
   }
 
   /** Serves other metrics and checks, and no digest, without closing the port. */
   public void replace(Metrics metrics, List<HealthCheck> live, List<HealthCheck> ready) {
     digest = null;
-    offload = List.of();
+    preference = null;
     sources = new Sources(metrics, live, ready);
   }
 
@@ -128,8 +129,7 @@ public final class OperationsServer implements AutoCloseable {
   }
 
   private PageResponse preferred() {
-    return health(
-        "preferred", Stream.concat(sources.ready().stream(), offload.stream()).toList(), false);
+    return health("preferred", Objects.requireNonNullElse(preference, sources.ready()), false);
   }
 
   private PageResponse scrape() {

@@ -3,11 +3,15 @@ package io.quorumkeep.node.state.commit;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Keeps batches small enough that a caller never waits long for somebody else's. A request costs
  * many times more on a node that has just started or is short of CPU, so the limit follows the time
  * that responses take. Unlike the time in the log, that does not depend on the network.
+ *
+ * <p>A node that waits for a CPU adds that wait to its time budget: smaller batches would need more
+ * entries, and make the shortage worse.
  */
 final class BatchSizeLimit {
   /** How long the responses of one batch should take. Applying it takes a few times as long. */
@@ -29,11 +33,13 @@ final class BatchSizeLimit {
 
   private final int max;
   private final BooleanSupplier throttled;
+  private final LongSupplier cpuWaitNanos;
 
   /** A node starts cold. */
   private volatile double nanosPerRequest = (double) LONGEST.toNanos() / THROTTLED_REQUESTS;
 
-  BatchSizeLimit(int max, BooleanSupplier throttled) {
+  BatchSizeLimit(int max, BooleanSupplier throttled, LongSupplier cpuWaitNanos) {
+    this.cpuWaitNanos = cpuWaitNanos;
     this.throttled = throttled;
     this.max = max;
   }
@@ -58,10 +64,14 @@ final class BatchSizeLimit {
   }
 
   int requests() {
-    return (int) Math.min(ceiling(), Math.max(MIN_REQUESTS, TARGET.toNanos() / nanosPerRequest));
+    return (int) Math.min(ceiling(), Math.max(MIN_REQUESTS, answeredIn(TARGET)));
   }
 
   private int ceiling() {
-    return (int) Math.min(max, Math.max(THROTTLED_REQUESTS, LONGEST.toNanos() / nanosPerRequest));
+    return (int) Math.min(max, Math.max(THROTTLED_REQUESTS, answeredIn(LONGEST)));
+  }
+
+  private double answeredIn(Duration budget) {
+    return (budget.toNanos() + cpuWaitNanos.getAsLong()) / nanosPerRequest;
   }
 }

@@ -40,10 +40,13 @@ final class BatchSubmitter {
   private final ForwardedBatchQueue others;
   private final Runnable goOn;
   private final BatchLinger linger;
+  private final BatchPacer pacer;
   private final Set<InFlight> underWay = new LinkedHashSet<>();
   private @Nullable Dependencies deps;
   private boolean ownFirst;
   private boolean pausing;
+  private int newCalls;
+  private long departures;
 
   private record Dependencies(ReplicatedLog log, PeerChannel channel, LogClock clock) {}
 
@@ -76,6 +79,7 @@ final class BatchSubmitter {
       TimeSource time,
       LocalBatchQueue own,
       ForwardedBatchQueue others,
+      CpuWait cpuWait,
       Runnable goOn) {
     this.settings = settings;
     this.scheduler = scheduler;
@@ -84,6 +88,7 @@ final class BatchSubmitter {
     this.others = others;
     this.goOn = goOn;
     this.linger = new BatchLinger(scheduler, time, goOn);
+    this.pacer = new BatchPacer(cpuWait, scheduler, time, goOn);
   }
 
   void start(ReplicatedLog log, PeerChannel channel, LogClock clock) {
@@ -93,6 +98,7 @@ final class BatchSubmitter {
   /** Notes a call with so many requests. */
   void arrived(int requests) {
     linger.arrived(requests);
+    newCalls++;
   }
 
   boolean isIdle() {
@@ -112,9 +118,16 @@ final class BatchSubmitter {
     while (more && !pausing && !isFull()) {
       more =
           ((!isBehind && own.hasWork()) || !others.isEmpty())
+              && !isPaced()
               && !linger.isWorthWaiting(own.open(), nodesWith(own.open()))
               && proposeOnce();
     }
+  }
+
+  private boolean isPaced() {
+    return !own.fillsBatch()
+        && others.waitingRequests() < settings.maxCommands()
+        && pacer.isTooEarly();
   }
 
   /** How many nodes have requests here. Each other node sends one batch at a time. */
@@ -229,6 +242,9 @@ final class BatchSubmitter {
       return false;
     }
     linger.left(own.open());
+    pacer.left(newCalls + what.others.size());
+    newCalls = 0;
+    departures++;
     var unused =
         end.thenAccept(
             appendOutcome -> {
@@ -259,8 +275,25 @@ final class BatchSubmitter {
         && appendOutcome == AppendOutcome.APPLIED
         && what.leader.equals(known.log().status().self())
         && !anotherFollowed) {
-      known.log().announceCommit();
+      announceCommit(known.log());
     }
+  }
+
+  /** While entries are paced, the next one is most likely on its way. */
+  private void announceCommit(ReplicatedLog log) {
+    Duration distance = pacer.distance();
+    if (distance.isZero()) {
+      log.announceCommit();
+      return;
+    }
+    long before = departures;
+    scheduler.after(
+        distance.multipliedBy(2),
+        () -> {
+          if (departures == before) {
+            log.announceCommit();
+          }
+        });
   }
 
   /**

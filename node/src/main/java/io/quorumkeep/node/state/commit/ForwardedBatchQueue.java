@@ -3,6 +3,7 @@ package io.quorumkeep.node.state.commit;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.state.codec.LogCodec;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -28,7 +29,7 @@ final class ForwardedBatchQueue {
   private final AtomicLong heldBytes = new AtomicLong();
 
   /** A batch, and where its sender waits for its outcome. */
-  record PeerBatch(ByteString bytes, CompletableFuture<ByteString> answer) {
+  record PeerBatch(ByteString bytes, int requests, CompletableFuture<ByteString> answer) {
     /** Only the first response counts. */
     void answer(AppendOutcome appendOutcome) {
       answer.complete(LeaderForwarding.answer(appendOutcome));
@@ -41,11 +42,14 @@ final class ForwardedBatchQueue {
 
   /** Takes a batch, or refuses it. The response is for {@link LeaderForwarding} to read. */
   CompletableFuture<ByteString> accept(ByteString bytes) {
-    PeerBatch batch = new PeerBatch(bytes, new CompletableFuture<>());
-    if (bytes.size() > LogCodec.maxBatchBytes(settings.maxEntryBytes()) || !isReadable(bytes)) {
-      batch.answer(AppendOutcome.REFUSED);
-      return batch.answer();
+    OptionalInt requests =
+        bytes.size() > LogCodec.maxBatchBytes(settings.maxEntryBytes())
+            ? OptionalInt.empty()
+            : requestsIn(bytes);
+    if (requests.isEmpty()) {
+      return CompletableFuture.completedFuture(LeaderForwarding.answer(AppendOutcome.REFUSED));
     }
+    PeerBatch batch = new PeerBatch(bytes, requests.getAsInt(), new CompletableFuture<>());
     int batches = held.incrementAndGet();
     long allBytes = heldBytes.addAndGet(bytes.size());
     CompletableFuture<ByteString> answer =
@@ -64,19 +68,24 @@ final class ForwardedBatchQueue {
     return answer;
   }
 
-  private static boolean isReadable(ByteString bytes) {
+  /** Empty if the batch cannot be read. */
+  private static OptionalInt requestsIn(ByteString bytes) {
     try {
-      LogCodec.decodeBatch(bytes);
-      return true;
+      return OptionalInt.of(LogCodec.decodeBatch(bytes).commands().size());
     } catch (RuntimeException e) {
       LOG.error("refused a batch from another node: is it running a newer version?", e);
-      return false;
+      return OptionalInt.empty();
     }
   }
 
   /** Those that wait, or are on their way through the log. */
   int held() {
     return held.get();
+  }
+
+  /** How many requests wait for an entry. */
+  int waitingRequests() {
+    return waiting.stream().mapToInt(PeerBatch::requests).sum();
   }
 
   boolean isEmpty() {

@@ -65,6 +65,7 @@ public final class GroupCommit implements BatchListener {
   private final AtomicInteger answering = new AtomicInteger();
 
   private final ApplyBackpressure backpressure;
+  private final CpuWait cpuWait;
   private final BatchSizeLimit sizeLimit;
   private final LocalBatchQueue own;
   private final ForwardedBatchQueue others;
@@ -108,10 +109,12 @@ public final class GroupCommit implements BatchListener {
     this.callers = new FairQuota(settings.maxPending(), settings.maxPendingBytes());
     this.self = new FairQuota(MAX_OF_SELF, settings.maxPendingBytes());
     this.backpressure = new ApplyBackpressure(time);
-    this.sizeLimit = new BatchSizeLimit(settings.maxCommands(), backpressure::isActive);
+    this.cpuWait = new CpuWait(time);
+    this.sizeLimit =
+        new BatchSizeLimit(settings.maxCommands(), backpressure::isActive, cpuWait::nanos);
     this.own = new LocalBatchQueue(node, incarnation, sizeLimit, observer, this::fail);
     this.others = new ForwardedBatchQueue(settings);
-    this.submitter = new BatchSubmitter(settings, scheduler, time, own, others, this::run);
+    this.submitter = new BatchSubmitter(settings, scheduler, time, own, others, cpuWait, this::run);
   }
 
   /**
@@ -141,6 +144,10 @@ public final class GroupCommit implements BatchListener {
           run();
           own.stop();
         });
+  }
+
+  public CpuWait cpuWait() {
+    return cpuWait;
   }
 
   /** Requests of callers that wait for their outcome. */
@@ -334,10 +341,12 @@ public final class GroupCommit implements BatchListener {
   private void sweepLater() {
     if (!sweeping && !stopped && !(own.isEmpty() && submitter.isIdle())) {
       sweeping = true;
+      long dueNanos = time.nanos() + SWEEP_PAUSE.toNanos();
       scheduler.after(
           SWEEP_PAUSE,
           () -> {
             sweeping = false;
+            cpuWait.timerFired(dueNanos);
             try {
               takeIn();
               own.sweep(time.nanos());

@@ -56,6 +56,11 @@ final class LocalBatchQueue {
     return open.size();
   }
 
+  /** Whether the next batch could take no more requests. */
+  boolean fillsBatch() {
+    return !again.isEmpty() || open.size() >= sizeLimit.requests(open.size());
+  }
+
   /** Whether there is something to propose. */
   boolean hasWork() {
     return !open.isEmpty() || !again.isEmpty();

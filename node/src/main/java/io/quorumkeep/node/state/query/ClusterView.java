@@ -106,6 +106,7 @@ public final class ClusterView {
    *
    * @param lastHeard when other members last gave a sign of life, by their names
    * @param problems what keeps the node from serving requests
+   * @param offload why callers should choose another node; empty if they should not
    * @param warning a risk in its configuration; empty if there is none
    * @param stalled whether a connected majority has elected nobody for a minute
    * @param faults why other members are fenced, by their names
@@ -115,6 +116,7 @@ public final class ClusterView {
   public record News(
       Supplier<Map<String, Instant>> lastHeard,
       Supplier<List<String>> problems,
+      Supplier<String> offload,
       Supplier<String> warning,
       BooleanSupplier stalled,
       Supplier<Map<String, String>> faults,

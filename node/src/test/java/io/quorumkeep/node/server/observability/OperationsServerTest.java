@@ -89,7 +89,8 @@ class OperationsServerTest {
   void givenALeaderToOffload_whenProbed_thenItIsReadyButNotPreferred() throws Exception {
     assertThat(get("/preferred").statusCode()).isEqualTo(200);
 
-    server.serveOffload(HealthCheck.required("offload", () -> "this node is the leader"));
+    server.servePreference(
+        List.of(HealthCheck.required("offload", () -> "this node is the leader")));
 
     assertThat(get("/readyz").statusCode()).isEqualTo(200);
     assertThat(get("/preferred").statusCode()).isEqualTo(503);

@@ -152,6 +152,7 @@ public final class CommitFixture {
     final List<ByteString> entries = new ArrayList<>();
     public @Nullable PeerId leader = SELF;
     long term = 1;
+    int announcements;
 
     /** Whether an entry is applied a millisecond after it was proposed; else it waits forever. */
     boolean applies = true;
@@ -211,7 +212,7 @@ public final class CommitFixture {
 
     @Override
     public void announceCommit() {
-      // Nobody listens.
+      announcements++;
     }
 
     @Override

@@ -23,7 +23,7 @@ class FloodTest {
 
   @Test
   void givenSlowResponses_whenMuchIsWaiting_thenBatchesShrinkUntilResponsesAreFastAgain() {
-    BatchSizeLimit limit = new BatchSizeLimit(1_024, () -> false);
+    BatchSizeLimit limit = new BatchSizeLimit(1_024, () -> false, () -> 0);
 
     assertThat(limit.requests(256)).as("at first").isEqualTo(BatchSizeLimit.THROTTLED_REQUESTS);
 

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.commit;
+
+import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.runtime.time.TimeSource;
+import java.time.Duration;
+
+/**
+ * Makes log entries fewer and fuller while nodes are short of CPU. Confined to one thread.
+ *
+ * <p>An entry costs every member as much CPU time as dozens of requests. So batches keep a distance
+ * of twice the {@link CpuWait}, which a round trip suffers anyway. That saves CPU time, the wait
+ * shrinks, and so does the distance. A lone caller gains nothing from it, and is not paced.
+ */
+final class BatchPacer {
+
+  /** Less is ordinary on a busy machine, where pacing would only leave CPUs idle. */
+  private static final Duration MIN_CPU_WAIT = Duration.ofMillis(20);
+
+  private static final int MAX_CONCURRENCY = 4;
+  private static final int MIN_CONCURRENCY = 2;
+
+  private final CpuWait cpuWait;
+  private final Scheduler scheduler;
+  private final TimeSource time;
+  private final Runnable goOn;
+
+  /** Rises with each batch that several calls share, and falls faster with each other one. */
+  private int concurrency;
+
+  private long leftAtNanos;
+  private boolean isTimerSet;
+
+  /**
+   * Begins without a load.
+   *
+   * @param goOn asks again, when the distance has passed
+   */
+  BatchPacer(CpuWait cpuWait, Scheduler scheduler, TimeSource time, Runnable goOn) {
+    this.cpuWait = cpuWait;
+    this.scheduler = scheduler;
+    this.time = time;
+    this.goOn = goOn;
+  }
+
+  /** The least time between two batches; usually zero. */
+  Duration distance() {
+    long wait = cpuWait.nanos();
+    boolean isPaced = concurrency >= MIN_CONCURRENCY && wait >= MIN_CPU_WAIT.toNanos();
+    return Duration.ofNanos(isPaced ? 2 * wait : 0);
+  }
+
+  /** Whether a batch that is not full should wait. */
+  boolean isTooEarly() {
+    long distance = distance().toNanos();
+    long remaining = distance - (time.nanos() - leftAtNanos);
+    if (distance == 0 || remaining <= 0) {
+      return false;
+    }
+    if (!isTimerSet) {
+      isTimerSet = true;
+      scheduler.after(
+          Duration.ofNanos(remaining),
+          () -> {
+            isTimerSet = false;
+            goOn.run();
+          });
+    }
+    return true;
+  }
+
+  /**
+   * Notes that a batch or an entry left.
+   *
+   * @param calls how many arrived since the previous one. Another node's batch counts as one
+   */
+  void left(int calls) {
+    leftAtNanos = time.nanos();
+    concurrency =
+        calls > 1
+            ? Math.min(MAX_CONCURRENCY, concurrency + 1)
+            : Math.max(0, concurrency - MIN_CONCURRENCY);
+  }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.commit;
+
+import io.quorumkeep.node.runtime.time.TimeSource;
+import java.time.Duration;
+
+/**
+ * Estimates how long threads wait for a CPU, from how late a timer fires. A container that has used
+ * up its CPU quota is stopped for the rest of each period, which shows here as tens of
+ * milliseconds. Each estimate is written by one thread, and read by any.
+ */
+public final class CpuWait {
+
+  /** A longer delay is a pause, such as a GC, rather than a shortage. */
+  static final Duration MAX = Duration.ofMillis(50);
+
+  /** An idle node takes no samples, and a silent member sends no reports. */
+  static final Duration EXPIRY = Duration.ofSeconds(3);
+
+  private static final int SMOOTHING = 8;
+
+  private final TimeSource time;
+  private volatile Estimate own = new Estimate(0, 0);
+  private volatile Estimate others = new Estimate(0, 0);
+
+  private record Estimate(long nanos, long madeAtNanos) {
+
+    long at(long nowNanos) {
+      return nowNanos - madeAtNanos < EXPIRY.toNanos() ? nanos : 0;
+    }
+  }
+
+  CpuWait(TimeSource time) {
+    this.time = time;
+  }
+
+  /** Takes a sample: a timer that was due at this time fires now. */
+  void timerFired(long dueNanos) {
+    long now = time.nanos();
+    long late = Math.max(0, Math.min(MAX.toNanos(), now - dueNanos));
+    long known = own.at(now);
+    own = new Estimate(known + (late - known) / SMOOTHING, now);
+  }
+
+  public Duration ofThisNode() {
+    return Duration.ofNanos(own.at(time.nanos()));
+  }
+
+  /** Takes what most of the other members report. */
+  public void setOfOthers(Duration wait) {
+    others = new Estimate(Math.min(MAX.toNanos(), wait.toNanos()), time.nanos());
+  }
+
+  /** The wait of this node or of the others, whichever is longer. */
+  long nanos() {
+    long now = time.nanos();
+    return Math.max(own.at(now), others.at(now));
+  }
+}

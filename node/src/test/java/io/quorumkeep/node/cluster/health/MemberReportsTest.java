@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.cluster.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.node.cluster.health.MemberReports.Report;
+import io.quorumkeep.node.runtime.time.ManualScheduler;
+import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.PeerId;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MemberReportsTest {
+
+  private final ManualScheduler time = new ManualScheduler();
+  private final MemberReports reports =
+      new MemberReports(() -> new Report(true, Duration.ZERO), time);
+
+  /** Each word is a member: its CPU wait in milliseconds, "sealed", or "old" for an older build. */
+  private void hear(String members) {
+    String[] words = members.split(" ", -1);
+    for (int i = 0; i < words.length; i++) {
+      PeerId member = new PeerId("n" + i);
+      PeerChannel wire =
+          (peer, method, body, timeout) -> {
+            reports.receive(member, body);
+            return CompletableFuture.completedFuture(ByteString.EMPTY);
+          };
+      String word = words[i];
+      PeerChannel channel =
+          word.equals("old") ? wire : new MemberReports(() -> report(word), time).piggybackOn(wire);
+      channel
+          .call(new PeerId("self"), ClockSkewMonitor.METHOD, ByteString.EMPTY, Duration.ZERO)
+          .join();
+    }
+  }
+
+  private static Report report(String word) {
+    return word.equals("sealed")
+        ? new Report(false, Duration.ofMillis(50))
+        : new Report(true, Duration.ofMillis(Long.parseLong(word)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, 0 0 0 0, true",
+    "false, 0 0 0 0, false",
+    "true, 0 0 0, false",
+    "true, 0 0 0 sealed sealed, false",
+    "true, 0 0 0 old old, false"
+  })
+  void givenMembers_whenJudged_thenOnlyALeaderWithFourReadyOthersIsOffloaded(
+      boolean isLeader, String members, boolean isOffloaded) {
+    hear(members);
+
+    assertThat(!reports.whyOffloaded(isLeader).isEmpty()).isEqualTo(isOffloaded);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"40, 0", "40 1, 1", "40 30, 30", "40 0 30 0 20, 20", "40 sealed sealed, 0"})
+  void givenTheirWaits_whenAsked_thenAMinorityDoesNotSlowTheCluster(String members, long millis) {
+    hear(members);
+
+    assertThat(reports.cpuWaitOfMost()).isEqualTo(Duration.ofMillis(millis));
+  }
+
+  @Test
+  void givenMembersThatFallSilent_whenTheirReportsExpire_thenTheLeaderServesAgain() {
+    hear("30 30 30 30");
+
+    time.runFor(MemberReports.EXPIRY);
+
+    assertThat(reports.whyOffloaded(true)).isEmpty();
+    assertThat(reports.cpuWaitOfMost()).isZero();
+  }
+}

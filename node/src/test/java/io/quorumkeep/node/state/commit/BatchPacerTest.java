@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.node.state.commit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumkeep.node.domain.batch.CommandOutcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A round takes a millisecond, and paced entries keep a distance of 40. */
+class BatchPacerTest {
+
+  private static final Duration CPU_WAIT = Duration.ofMillis(20);
+  private static final Duration PAUSE = Duration.ofNanos(500_000);
+  private static final int FULL = 200;
+
+  private final CommitFixture node = new CommitFixture(FULL, 4_000).warm();
+
+  /** Sends so many requests in one call, again and again. */
+  private void call(int requests) {
+    node.commit.submit(
+        IntStream.range(0, requests)
+            .<PendingRequest>mapToObj(
+                i ->
+                    node.new Told(node.command(CommitFixture.CALLER, 10)) {
+                      @Override
+                      protected void completed(CommandOutcome how) {
+                        if (i == 0) {
+                          node.scheduler.after(PAUSE, () -> call(requests));
+                        }
+                      }
+                    })
+            .toList());
+  }
+
+  private void forward(String follower) {
+    var unused =
+        node.commit
+            .accept(node.batchOf(follower, 10))
+            .thenRun(() -> node.scheduler.after(PAUSE, () -> forward(follower)));
+  }
+
+  private int entriesInASecond(Duration cpuWait) {
+    node.commit.cpuWait().setOfOthers(cpuWait);
+    node.runFor(Duration.ofMillis(200));
+    node.log.entries.clear();
+    node.runFor(Duration.ofSeconds(1));
+    return node.log.entries.size();
+  }
+
+  @Test
+  void givenSeveralCallers_whenCpuIsShortAndThenNot_thenEntriesAreFewerOnlyMeanwhile() {
+    IntStream.range(0, 10).forEach(caller -> call(1));
+
+    assertThat(entriesInASecond(CPU_WAIT)).isEqualTo(25);
+    assertThat(node.log.commandsOf(0)).hasSize(10);
+    assertThat(entriesInASecond(CPU_WAIT.dividedBy(2))).isGreaterThan(500);
+  }
+
+  @Test
+  void givenSeveralFollowers_whenCpuIsShort_thenEachEntryServesThemAll() {
+    List.of("n2", "n3", "n4").forEach(this::forward);
+
+    assertThat(entriesInASecond(CPU_WAIT)).isEqualTo(25);
+    assertThat(node.log.commandsOf(0)).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 64})
+  void givenALoneCaller_whenCpuIsShort_thenItNeverWaits(int requestsPerCall) {
+    call(requestsPerCall);
+
+    assertThat(entriesInASecond(CPU_WAIT)).isGreaterThan(650);
+  }
+
+  @Test
+  void givenMoreRequestsThanABatchTakes_whenCpuIsShort_thenFullBatchesDoNotWait() {
+    IntStream.range(0, 3 * FULL).forEach(caller -> call(1));
+
+    assertThat(entriesInASecond(CPU_WAIT)).isGreaterThan(500);
+  }
+
+  @Test
+  void givenPacedEntries_whenNoneFollows_thenTheLastCommitIsAnnounced() {
+    node.commit.cpuWait().setOfOthers(CPU_WAIT);
+    for (int round = 0; round < 5; round++) {
+      node.log.announcements = 0;
+      var unused = node.commit.accept(node.batchOf("n2", 10));
+      var unusedToo = node.commit.accept(node.batchOf("n3", 10));
+      node.runFor(CPU_WAIT.multipliedBy(2).plusMillis(2));
+    }
+    assertThat(node.log.announcements).isZero();
+
+    node.runFor(CPU_WAIT.multipliedBy(4));
+
+    assertThat(node.log.announcements).isOne();
+  }
+
+  @Test
+  void givenSlowResponses_whenCpuIsShort_thenBatchesAreLarger() {
+    BatchSizeLimit usual = new BatchSizeLimit(1_024, () -> false, () -> 0);
+    BatchSizeLimit waiting = new BatchSizeLimit(1_024, () -> false, CPU_WAIT::toNanos);
+
+    assertThat(waiting.requests()).isEqualTo(2 * usual.requests());
+  }
+}
