@@ -11,7 +11,6 @@ import io.quorumkeep.node.cluster.healing.HealJournal;
 import io.quorumkeep.node.cluster.healing.Quarantine;
 import io.quorumkeep.node.cluster.healing.RejoinMonitor;
 import io.quorumkeep.node.cluster.healing.ReplicaFault;
-import io.quorumkeep.node.cluster.health.LeaderOffload;
 import io.quorumkeep.node.cluster.kubernetes.StatefulSetScaleSource;
 import io.quorumkeep.node.crypto.Argon2Cost;
 import io.quorumkeep.node.crypto.EntropySource;
@@ -154,7 +153,7 @@ public final class Node implements AutoCloseable {
         new AuditExportRunner(
             config,
             replica.store(),
-            replica.stateMachine()::facts,
+            replica.stateMachine(),
             replica.confirmations(),
             replica.commands(),
             auditMetrics);
@@ -195,7 +194,7 @@ public final class Node implements AutoCloseable {
     startupGate.start();
     rejoin.start(config.node(), replica.faults(), replica.materials()::isSealed, openingThread);
     new PollingLoop(openingThread, Duration.ofSeconds(1))
-        .startLater(() -> api.setPreferred(isPreferred()));
+        .startLater(() -> api.setPreferred(preference().stream().allMatch(HealthCheck::passes)));
   }
 
   static Node start(NodeConfig config, Context context) {
@@ -291,19 +290,11 @@ public final class Node implements AutoCloseable {
     return ready;
   }
 
-  /** Keeps load balancers away from a leader that has enough followers to serve in its place. */
-  HealthCheck offload() {
-    return HealthCheck.required(
-        "offload",
-        () ->
-            LeaderOffload.reason(
-                leads(), replica.clocks().lastHeard().values(), context.time().now()));
-  }
-
-  private boolean isPreferred() {
-    return Stream.concat(ready.stream(), Stream.of(offload()))
-        .filter(HealthCheck::required)
-        .allMatch(check -> check.problem().get().isEmpty());
+  /** Readiness, and whether other nodes should serve in this one's place. */
+  List<HealthCheck> preference() {
+    return Stream.concat(
+            ready.stream(), Stream.of(HealthCheck.required("offload", replica::whyOffloaded)))
+        .toList();
   }
 
   String digest() {
@@ -373,6 +364,7 @@ public final class Node implements AutoCloseable {
     metrics.watchExpiry(() -> expiring.count(context.time().now()));
     metrics.watchCheckpoints(
         new StateReader(replica.store())::checkpoint, replica.readiness().witnesses());
+    metrics.watchCpuWait(replica.commit().cpuWait()::ofThisNode);
     metrics.watchRowScrub(replica.rowScrubber()::age);
     metrics.watchSeal(replica.materials()::isSealed);
     metrics.watchIdentity("client", api::identity);

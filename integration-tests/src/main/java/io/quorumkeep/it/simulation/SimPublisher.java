@@ -44,6 +44,7 @@ final class SimPublisher {
         new AuditPublisher(
             new AuditPublisher.Source(
                 node.store(),
+                replica.stateMachine().recentRecords(),
                 new JcaSha256(),
                 new AuditJsonEncoder(new AuditChainId(Simulation.CLUSTER, 0)),
                 () ->

@@ -43,7 +43,7 @@ public final class ActivityJson {
   public ActivityJson(String clusterId, int group) {
     this.cluster = clusterId;
     this.chain = chainUid(clusterId, group);
-    this.uidPrefix = out.raw("\"").escaped(chain).raw("/").toBytes();
+    this.uidPrefix = out.quote().escaped(chain).raw("/").toBytes();
   }
 
   /** The name of a chain in the world. */
@@ -57,6 +57,7 @@ public final class ActivityJson {
   public byte[] write(CoveredFields record, byte[] before, byte[] after) {
     CoveredFields last = previous;
     boolean sameCall = last != null && isSameCall(last, record);
+    boolean sameSource = last != null && sameCall && last.source().equals(record.source());
     previous = null;
     out.clear();
     toRequestId.write(record, sameCall).uuid(record.requestId());
@@ -65,19 +66,21 @@ public final class ActivityJson {
     toSequence.write(record, sameCall).number(record.sequence());
     endOfMetadata(record);
     resources(record);
-    toTime.write(record, sameCall).number(record.timeMs());
+    toTime.write(record, sameSource).number(record.timeMs());
     toFingerprint.write(record, sameCall).hex(after);
     out.raw("\"},\"prev_event\":{" + FINGERPRINT).hex(before).raw("\"},\"uid\":");
     uid(record.sequence() - 1);
-    byte[] json = toEnd.write(record, sameCall && hasSameEnd(last, record)).toBytes();
+    byte[] json = toEnd.write(record, sameSource && hasSameEnd(last, record)).toBytes();
     previous = record;
     return json;
   }
 
-  /** Compares all that the fragments read, except for what {@link #hasSameEnd} compares. */
+  /**
+   * Compares all that the fragments read, except for the source and what {@link #hasSameEnd}
+   * compares.
+   */
   private static boolean isSameCall(CoveredFields one, CoveredFields other) {
     return one.decision() == other.decision()
-        && one.source().equals(other.source())
         && one.operation().equals(other.operation())
         && one.principal().equals(other.principal())
         && one.node().equals(other.node())
@@ -148,7 +151,7 @@ public final class ActivityJson {
     out.raw(",\"resources\":[{\"type\":\"").raw(ResourceNames.typeOf(record.resource()));
     out.raw("\",\"uid\":").string(record.resource());
     if (record.version() > 0) {
-      out.raw(",\"version\":\"").number(record.version()).raw("\"");
+      out.raw(",\"version\":\"").number(record.version()).quote();
     }
     out.raw("}]");
   }
@@ -208,7 +211,7 @@ public final class ActivityJson {
   }
 
   private void uid(long sequence) {
-    out.raw(uidPrefix).number(sequence).raw("\"");
+    out.raw(uidPrefix).number(sequence).quote();
   }
 
   /** A part that is often the same as in the previous record, and is then only copied. */

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.audit;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.UUID;
@@ -15,6 +18,12 @@ final class JsonBytes {
   private static final int LONGEST_ESCAPE = 6;
   private static final int UUID_SIZE = 36;
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
+
+  private static final long EACH_BYTE = 0x0101_0101_0101_0101L;
+  private static final VarHandle FOUR_BYTES =
+      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+  private static final VarHandle EIGHT_BYTES =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private byte[] bytes = new byte[USUAL_SIZE];
   private int length;
@@ -53,19 +62,30 @@ final class JsonBytes {
 
   /** Appends a string with its quotes. */
   JsonBytes string(String text) {
-    return raw("\"").escaped(text).raw("\"");
+    return quote().escaped(text).quote();
+  }
+
+  JsonBytes quote() {
+    room(1);
+    bytes[length++] = '"';
+    return this;
   }
 
   /** Appends what stands between the quotes of a string. */
   JsonBytes escaped(String text) {
     int size = text.length();
+    room(size);
+    byte[] into = bytes;
+    int start = length;
     for (int i = 0; i < size; i++) {
       char c = text.charAt(i);
       if (c < ' ' || c == '"' || c == '\\' || c > '~') {
         return escapedSlowly(text);
       }
+      into[start + i] = (byte) c;
     }
-    return raw(text);
+    length = start + size;
+    return this;
   }
 
   JsonBytes number(long value) {
@@ -86,12 +106,13 @@ final class JsonBytes {
     return this;
   }
 
+  /** Appends a digest whose length is a multiple of four. */
   JsonBytes hex(byte[] digest) {
     room(digest.length * 2);
-    for (byte b : digest) {
-      bytes[length++] = HEX[(b >> 4) & 0xf];
-      bytes[length++] = HEX[b & 0xf];
+    for (int i = 0; i < digest.length; i += Integer.BYTES) {
+      EIGHT_BYTES.set(bytes, length + 2 * i, hexDigits((int) FOUR_BYTES.get(digest, i)));
     }
+    length += 2 * digest.length;
     return this;
   }
 
@@ -100,22 +121,31 @@ final class JsonBytes {
     long high = id.getMostSignificantBits();
     long low = id.getLeastSignificantBits();
     room(UUID_SIZE);
-    digits(high, 32, 8);
-    bytes[length++] = '-';
-    digits(high, 16, 4);
-    bytes[length++] = '-';
-    digits(high, 0, 4);
-    bytes[length++] = '-';
-    digits(low, 48, 4);
-    bytes[length++] = '-';
-    digits(low, 0, 12);
+    long middle = hexDigits((int) high);
+    long next = hexDigits((int) (low >>> 32));
+    EIGHT_BYTES.set(bytes, length, hexDigits((int) (high >>> 32)));
+    group(length + 8, (int) (middle >>> 32));
+    group(length + 13, (int) middle);
+    group(length + 18, (int) (next >>> 32));
+    group(length + 23, (int) next);
+    EIGHT_BYTES.set(bytes, length + 28, hexDigits((int) low));
+    length += UUID_SIZE;
     return this;
   }
 
-  private void digits(long value, int shift, int count) {
-    for (int i = count - 1; i >= 0; i--) {
-      bytes[length++] = HEX[(int) (value >>> (shift + 4 * i)) & 0xf];
-    }
+  private void group(int at, int fourDigits) {
+    bytes[at] = '-';
+    FOUR_BYTES.set(bytes, at + 1, fourDigits);
+  }
+
+  /** The eight ASCII digits of a number, the first in the highest byte. */
+  private static long hexDigits(int value) {
+    long nibbles = Integer.toUnsignedLong(value);
+    nibbles = (nibbles | (nibbles << 16)) & 0x0000_ffff_0000_ffffL;
+    nibbles = (nibbles | (nibbles << 8)) & 0x00ff_00ff_00ff_00ffL;
+    nibbles = (nibbles | (nibbles << 4)) & (0xf * EACH_BYTE);
+    long isLetter = ((nibbles + 6 * EACH_BYTE) >>> 4) & EACH_BYTE;
+    return nibbles + '0' * EACH_BYTE + ('a' - '0' - 10) * isLetter;
   }
 
   private JsonBytes escapedSlowly(String text) {

@@ -8,6 +8,7 @@ import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RecentAuditRecords;
 import io.quorumkeep.node.state.store.StateReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The records in the store, seen from what a sink holds. */
 final class AuditOutbox {
   private final KeyValueStore store;
+  private final RecentAuditRecords recent;
   private final Sha256 sha256;
   private final AuditJsonEncoder json;
   private final int batchRecords;
@@ -24,6 +26,7 @@ final class AuditOutbox {
 
   AuditOutbox(AuditPublisher.Source source, int batchRecords, int batchBytes) {
     this.store = source.store();
+    this.recent = source.recent();
     this.sha256 = source.sha256();
     this.json = source.json();
     this.batchRecords = batchRecords;
@@ -79,7 +82,7 @@ final class AuditOutbox {
    */
   List<ExportedRecord> after(ChainHead tail, ChainHead confirmed, int quota) {
     BatchReader reader = new BatchReader(tail, confirmed, quota);
-    if (confirmed.sequence() > tail.sequence()) {
+    if (confirmed.sequence() > tail.sequence() && !recent.read(tail.sequence() + 1, reader)) {
       AuditRows.read(store, sha256, tail.sequence() + 1, reader);
     }
     return reader.batch;

@@ -5,6 +5,7 @@ import io.quorumkeep.node.audit.export.SinkException.Kind;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RecentAuditRecords;
 import io.quorumkeep.node.state.store.StoreException;
 import java.time.Duration;
 import java.util.List;
@@ -314,7 +315,11 @@ public final class AuditPublisher {
    *     published
    */
   public record Source(
-      KeyValueStore store, Sha256 sha256, AuditJsonEncoder json, Supplier<ChainHead> confirmed) {}
+      KeyValueStore store,
+      RecentAuditRecords recent,
+      Sha256 sha256,
+      AuditJsonEncoder json,
+      Supplier<ChainHead> confirmed) {}
 
   /** What moves a publisher. */
   public record Drive(

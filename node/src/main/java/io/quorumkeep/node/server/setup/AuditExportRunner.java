@@ -14,17 +14,16 @@ import io.quorumkeep.node.audit.export.kafka.KafkaSinkSettings;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.runtime.time.ThreadScheduler;
-import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.node.state.commit.confirm.Confirmations;
+import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +44,7 @@ public final class AuditExportRunner implements AutoCloseable {
 
   private final NodeConfig config;
   private final KeyValueStore store;
-  private final Supplier<ClusterFacts> facts;
+  private final ClusterStateMachine state;
   private final Confirmations confirmations;
   private final InternalCommands commands;
   private final PublisherListener listener;
@@ -58,13 +57,13 @@ public final class AuditExportRunner implements AutoCloseable {
   public AuditExportRunner(
       NodeConfig config,
       KeyValueStore store,
-      Supplier<ClusterFacts> facts,
+      ClusterStateMachine state,
       Confirmations confirmations,
       InternalCommands commands,
       PublisherListener listener) {
     this.config = config;
     this.store = store;
-    this.facts = facts;
+    this.state = state;
     this.confirmations = confirmations;
     this.commands = commands;
     this.listener = listener;
@@ -75,7 +74,7 @@ public final class AuditExportRunner implements AutoCloseable {
     AuditPublisher running = publisher;
     if (running != null) {
       running.wake();
-    } else if (!facts.get().clusterId().isEmpty()) {
+    } else if (!state.facts().clusterId().isEmpty()) {
       create();
     }
   }
@@ -111,11 +110,12 @@ public final class AuditExportRunner implements AutoCloseable {
     if (publisher != null || closed) {
       return;
     }
-    AuditChainId chain = new AuditChainId(facts.get().clusterId(), FIRST_GROUP);
+    AuditChainId chain = new AuditChainId(state.facts().clusterId(), FIRST_GROUP);
     AuditPublisher made =
         new AuditPublisher(
             new AuditPublisher.Source(
                 store,
+                state.recentRecords(),
                 new JcaSha256(),
                 new AuditJsonEncoder(chain),
                 () -> confirmations.confirmed().auditHead()),

@@ -28,6 +28,7 @@ import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.digest.RowDigestTracker;
 import io.quorumkeep.node.state.store.CachedRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RecentAuditRecords;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.StoreException;
 import io.quorumkeep.raft.LogPosition;
@@ -51,6 +52,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   private final CachedRows rows;
   private final PrincipalHashCache hashes;
   private final RowDigestTracker digest;
+  private final RecentAuditRecords recentRecords = new RecentAuditRecords();
   private WorkingState state;
   private IdempotencyExpiry expiry;
   private BatchDeduplicator seen;
@@ -239,6 +241,11 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     return offsite;
   }
 
+  /** Empty unless this node leads. From any thread. */
+  public RecentAuditRecords recentRecords() {
+    return recentRecords;
+  }
+
   /** The seal of the cluster as of the last entry applied. From any thread. */
   public ClusterSeal seal() {
     return seal;
@@ -282,6 +289,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
       throw new CorruptLogException(
           "the entry at " + position + " does not fit the state: " + e, e);
     }
+    writes.addRecordsTo(recentRecords);
     publish();
     owner.listener().entryApplied(appliedState());
     for (Applied batch : own) {
@@ -348,6 +356,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
 
   @Override
   public void role(Role role, long term) {
+    recentRecords.setEnabled(role == Role.LEADER);
     roles.role(role, term);
   }
 

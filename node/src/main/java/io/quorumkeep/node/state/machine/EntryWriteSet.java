@@ -13,6 +13,7 @@ import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.CachedRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RecentAuditRecords;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
 import io.quorumkeep.raft.LogPosition;
@@ -36,6 +37,7 @@ final class EntryWriteSet {
   private final Sha256 sha256;
   private final ChainHead headBefore;
   private final List<AuditRecord> records = new ArrayList<>();
+  private final List<ChainHead> heads = new ArrayList<>();
   private final List<AuditRecord> kept = new ArrayList<>();
   private final Map<IdempotencyKey, RequestResult> requests = new LinkedHashMap<>();
   private final MerkleTreeUpdate tree;
@@ -48,6 +50,7 @@ final class EntryWriteSet {
   private final ErasureRows erasure;
   private final ClusterRows cluster;
   private ChainHead head;
+  private int auditRowBytes;
   private String clusterId;
   private long publishedSequence;
 
@@ -65,6 +68,7 @@ final class EntryWriteSet {
     this.sha256 = sha256;
     this.headBefore = state.facts().auditHead();
     this.head = headBefore;
+    heads.add(headBefore);
     this.tree = new MerkleTreeUpdate(state, sha256);
     this.events = new EventRows(tree);
     this.offsite = new OffsiteRows(state, position.index(), now);
@@ -95,6 +99,7 @@ final class EntryWriteSet {
   void record(AuditRecord record) {
     head = head.next(AuditRecordEncoding.encode(record), sha256);
     records.add(record);
+    heads.add(head);
     tree.record(head);
   }
 
@@ -210,12 +215,18 @@ final class EntryWriteSet {
     state.committed(facts);
   }
 
+  /** Call it after {@link #commit}. */
+  void addRecordsTo(RecentAuditRecords recent) {
+    if (!records.isEmpty()) {
+      recent.add(new RecentAuditRecords.Row(records, heads, auditRowBytes));
+    }
+  }
+
   private void writeRecords(KeyValueStore.Batch batch) {
     if (!records.isEmpty()) {
-      batch.put(
-          Table.AUDIT,
-          RowKeys.sequence(headBefore.sequence() + 1),
-          AuditRows.encode(headBefore, records, state.features().rules()));
+      byte[] row = AuditRows.encode(headBefore, records, state.features().rules());
+      auditRowBytes = row.length;
+      batch.put(Table.AUDIT, RowKeys.sequence(headBefore.sequence() + 1), row);
     }
     for (AuditRecord record : kept) {
       batch.put(

@@ -114,6 +114,35 @@ class AuditPublisherTest {
   }
 
   @Test
+  void givenOnlySomeRecordsInMemory_whenTheSinkFails_thenEachIsPublishedOnceWithTheSameBytes() {
+    trail.append(7);
+    trail.recent.setEnabled(true);
+    trail.append(25);
+    trail.append(4);
+    for (Fault fault : Fault.values()) {
+      sink.plan(fault);
+    }
+
+    publisher(trail, sink).start(1);
+    scheduler.runFor(LONG_ENOUGH);
+
+    assertThat(topic.lines()).hasSize(36).isEqualTo(trail.lines());
+  }
+
+  @Test
+  void givenUnconfirmedRecordsInMemory_whenPublishing_thenTheyWait() {
+    trail.recent.setEnabled(true);
+    trail.append(7);
+    trail.confirm(trail.head());
+    trail.append(30);
+
+    publisher(trail, sink).start(1);
+    scheduler.runFor(LONG_ENOUGH);
+
+    assertThat(topic.lines()).hasSize(7);
+  }
+
+  @Test
   void givenNotStarted_whenWoken_thenNothingIsPublished() {
     trail.append(7);
     AuditPublisher publisher = publisher(trail, sink);

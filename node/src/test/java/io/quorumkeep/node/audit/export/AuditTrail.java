@@ -14,6 +14,7 @@ import io.quorumkeep.node.state.codec.StorageCodec;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.node.state.store.RecentAuditRecords;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
@@ -32,6 +33,7 @@ public final class AuditTrail {
   private static final long FIRST_TIME_MS = 1_795_500_000_000L;
 
   private final Sha256 sha256 = new JcaSha256();
+  final RecentAuditRecords recent = new RecentAuditRecords();
   private final KeyValueStore store;
   private final String node;
   private final int level;
@@ -73,11 +75,14 @@ public final class AuditTrail {
     List<AuditRecord> records = new ArrayList<>(count);
     ChainHead before = head;
     ChainHead at = before;
+    List<ChainHead> heads = new ArrayList<>(List.of(before));
     for (int i = 0; i < count; i++) {
       AuditRecord record = record(at.sequence() + 1);
       records.add(record);
       at = at.next(AuditRecordEncoding.encode(record), sha256);
+      heads.add(at);
     }
+    recent.add(new RecentAuditRecords.Row(records, heads, count));
     try (KeyValueStore.Batch batch = store.begin()) {
       batch.put(
           Table.AUDIT,
@@ -119,6 +124,7 @@ public final class AuditTrail {
   public AuditPublisher.Source source() {
     return new AuditPublisher.Source(
         store,
+        recent,
         new JcaSha256(),
         new AuditJsonEncoder(CHAIN),
         () -> Objects.requireNonNullElse(confirmed, head));
