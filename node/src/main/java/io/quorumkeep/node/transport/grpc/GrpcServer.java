@@ -5,13 +5,10 @@ import io.grpc.Codec;
 import io.grpc.CompressorRegistry;
 import io.grpc.DecompressorRegistry;
 import io.grpc.Server;
-import io.grpc.ServerCredentials;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
-import io.grpc.internal.FixedObjectPool;
 import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
-import io.grpc.netty.shaded.io.grpc.netty.NettySslContextServerCredentials;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
@@ -101,11 +98,13 @@ public final class GrpcServer implements AutoCloseable {
 
   private NettyServerBuilder transport() {
     ApiLimits limits = settings.limits();
-    return NettyServerBuilder.forAddress(settings.address(), credentials())
+    return NettyServerBuilder.forAddress(
+            settings.address(), InternalNettyServerCredentials.create(new TlsNegotiator(tls)))
         .directExecutor()
         .channelType(loops.channelType())
         .bossEventLoopGroup(loops.group())
         .workerEventLoopGroup(loops.group())
+        .withOption(ChannelOption.RECVBUF_ALLOCATOR, EventLoops.acceptInTurns())
         .withChildOption(ChannelOption.ALLOCATOR, new ZeroizingAllocator())
         .withChildOption(ChannelOption.RECVBUF_ALLOCATOR, EventLoops.readInTurns())
         .flowControlWindow(FLOW_CONTROL_WINDOW)
@@ -123,13 +122,6 @@ public final class GrpcServer implements AutoCloseable {
         .compressorRegistry(CompressorRegistry.newEmptyInstance())
         .decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false))
         .addTransportFilter(gate);
-  }
-
-  /** The public API would run handshakes on the executor of the calls, which is the event loop. */
-  private ServerCredentials credentials() {
-    return InternalNettyServerCredentials.create(
-        InternalNettyServerCredentials.toNegotiator(NettySslContextServerCredentials.create(tls))
-            .newNegotiator(new FixedObjectPool<>(tls.handshakeExecutor())));
   }
 
   private static ReloadingSslContext tls(TlsFiles files) {

@@ -8,6 +8,7 @@ import io.grpc.netty.shaded.io.netty.channel.IoHandlerFactory;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.RecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
+import io.grpc.netty.shaded.io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.SingleThreadIoEventLoop;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollIoHandler;
@@ -29,6 +30,9 @@ public record EventLoops(EventLoopGroup group, Class<? extends ServerChannel> ch
   /** One TLS record. By default, one connection can have a megabyte of requests read at once. */
   private static final int MAX_READ_BYTES = 16 << 10;
 
+  /** Setting up a connection costs as much as many calls. */
+  private static final int MAX_ACCEPTS = 4;
+
   /** Makes connections take turns at being read. */
   public static RecvByteBufAllocator readInTurns() {
     return new AdaptiveRecvByteBufAllocator(
@@ -36,6 +40,11 @@ public record EventLoops(EventLoopGroup group, Class<? extends ServerChannel> ch
             AdaptiveRecvByteBufAllocator.DEFAULT_INITIAL,
             MAX_READ_BYTES)
         .maxMessagesPerRead(1);
+  }
+
+  /** Keeps a burst of new connections from delaying the existing ones. */
+  public static RecvByteBufAllocator acceptInTurns() {
+    return new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(MAX_ACCEPTS);
   }
 
   public static EventLoops start(String name, int threads) {

@@ -1,73 +1,150 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.netty;
 
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
-import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
-import io.grpc.netty.shaded.io.netty.util.internal.ThreadExecutorMap;
-import java.util.Objects;
-import java.util.concurrent.ArrayBlockingQueue;
+import io.grpc.netty.shaded.io.netty.util.concurrent.SingleThreadEventExecutor;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the delegated tasks of a plane's TLS handshakes on one thread, so that new connections do
  * not delay the calls of existing ones.
  *
+ * <p>Anybody can begin a handshake, so client addresses take turns. When the queue is full, the
+ * address with the most tasks loses its newest connection.
+ *
  * <p>The most expensive task verifies the client's certificate chain. Netty resumes a handshake on
  * its event loop, where BoringSSL signs and exchanges keys. An earlier task precedes that step too,
- * so the number of such steps that wait on the event loops can be limited.
+ * so the number of such steps that wait on the event loop can be limited.
  */
-final class HandshakeExecutor implements Executor, AutoCloseable {
-  /** Netty closes a connection whose task is rejected. */
+final class HandshakeExecutor implements AutoCloseable {
+
   static final int MAX_QUEUED = 2_048;
 
-  static final int MAX_RESUMING = 32;
+  /** A response waits behind this many resumed handshakes on an otherwise idle event loop. */
+  static final int MIN_RESUMING = 4;
 
-  private final Semaphore resuming = new Semaphore(MAX_RESUMING);
-  private final ThreadPoolExecutor thread =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MAX_QUEUED),
-          new DefaultThreadFactory("handshakes", /* daemon= */ true));
+  /** On a busy event loop they may be one task in this many, or they would starve. */
+  private static final int TASKS_PER_HANDSHAKE = 8;
 
-  /** Must be called on the connection's event loop. */
-  @Override
-  public void execute(Runnable task) {
-    EventExecutor loop = Objects.requireNonNull(ThreadExecutorMap.currentExecutor());
-    thread.execute(() -> run(task, loop));
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(new DefaultThreadFactory("handshakes", /* daemon= */ true));
+
+  // Guarded by this. The first address is next.
+  private final Map<String, Deque<Task>> byAddress = new LinkedHashMap<>();
+  private int queued;
+  private int resuming;
+  private boolean isDraining;
+
+  private record Task(Channel connection, Runnable work) {}
+
+  /** The executor for the tasks of one connection. */
+  Executor of(Channel connection) {
+    String address =
+        ConnectionTable.callerAt(((InetSocketAddress) connection.remoteAddress()).getAddress());
+    return work -> {
+      Task evicted = add(address, new Task(connection, work));
+      if (evicted != null) {
+        var unused = evicted.connection().close();
+      }
+    };
   }
 
-  private void run(Runnable task, EventExecutor loop) {
-    try {
-      resuming.acquire();
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
+  /** Returns the task that has lost its place, if any. */
+  private synchronized @Nullable Task add(String address, Task task) {
+    byAddress.computeIfAbsent(address, none -> new ArrayDeque<>()).add(task);
+    drainSoon();
+    if (queued < MAX_QUEUED) {
+      queued++;
+      return null;
+    }
+    var most =
+        Collections.max(byAddress.entrySet(), Comparator.comparing(each -> each.getValue().size()));
+    Task evicted = most.getValue().removeLast();
+    if (most.getValue().isEmpty()) {
+      byAddress.remove(most.getKey());
+    }
+    return evicted;
+  }
+
+  private synchronized void drainSoon() {
+    if (!isDraining && !byAddress.isEmpty() && !thread.isShutdown()) {
+      isDraining = true;
+      thread.execute(this::runNext);
+    }
+  }
+
+  private void runNext() {
+    Task task = next();
+    if (task == null) {
       return;
     }
     try {
-      task.run();
+      if (task.connection().isOpen()) {
+        task.work().run();
+      }
     } finally {
-      releaseAfterResuming(loop);
+      releaseAfterResuming(task.connection().eventLoop());
+      continueDraining();
     }
+  }
+
+  /** Null if there is none, or if enough wait on the event loop. */
+  private synchronized @Nullable Task next() {
+    String address = byAddress.keySet().stream().findFirst().orElse(null);
+    Deque<Task> tasks = byAddress.get(address);
+    if (tasks == null || resuming >= maxResuming(tasks.getFirst().connection().eventLoop())) {
+      isDraining = false;
+      return null;
+    }
+    Task task = tasks.remove();
+    byAddress.remove(address);
+    if (!tasks.isEmpty()) {
+      byAddress.put(address, tasks);
+    }
+    queued--;
+    resuming++;
+    return task;
+  }
+
+  private static int maxResuming(EventLoop loop) {
+    return Math.max(
+        MIN_RESUMING, ((SingleThreadEventExecutor) loop).pendingTasks() / TASKS_PER_HANDSHAKE);
+  }
+
+  private synchronized void continueDraining() {
+    isDraining = false;
+    drainSoon();
   }
 
   /** The task has queued its handshake's next step on the loop, so this runs after that. */
-  private void releaseAfterResuming(EventExecutor loop) {
+  private void releaseAfterResuming(EventLoop loop) {
     try {
-      loop.execute(resuming::release);
+      loop.execute(this::release);
     } catch (RejectedExecutionException stopped) {
-      resuming.release();
+      release();
     }
   }
 
+  private synchronized void release() {
+    resuming--;
+    drainSoon();
+  }
+
   @Override
-  public void close() {
+  public synchronized void close() {
     thread.shutdownNow();
   }
 }

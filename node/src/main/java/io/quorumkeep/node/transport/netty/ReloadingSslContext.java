@@ -3,6 +3,7 @@ package io.quorumkeep.node.transport.netty;
 
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
@@ -122,9 +123,9 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
     return handshakes;
   }
 
-  /** Where the delegated tasks of this context's engines must run. */
-  public Executor handshakeExecutor() {
-    return handshakeExecutor;
+  /** Where the delegated tasks of a connection's engine must run. */
+  public Executor handshakeExecutor(Channel connection) {
+    return handshakeExecutor.of(connection);
   }
 
   private SslContext build(TlsIdentity identity) {

@@ -57,6 +57,7 @@ public final class TlsListener implements AutoCloseable {
         new ServerBootstrap()
             .group(loops.group())
             .channel(loops.channelType())
+            .option(ChannelOption.RECVBUF_ALLOCATOR, EventLoops.acceptInTurns())
             .childOption(ChannelOption.ALLOCATOR, new ZeroizingAllocator())
             .childOption(ChannelOption.RECVBUF_ALLOCATOR, EventLoops.readInTurns())
             .childOption(ChannelOption.SO_KEEPALIVE, true)
@@ -84,7 +85,7 @@ public final class TlsListener implements AutoCloseable {
       var unused = channel.close();
       return;
     }
-    SslHandler secure = tls.newHandler(channel.alloc(), tls.handshakeExecutor());
+    SslHandler secure = tls.newHandler(channel.alloc(), tls.handshakeExecutor(channel));
     secure.setHandshakeTimeoutMillis(settings.handshakeTimeout().toMillis());
     channel.pipeline().addLast(secure);
     connection.handlers().forEach(channel.pipeline()::addLast);

@@ -4,20 +4,30 @@ package io.quorumkeep.node.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
+import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class HandshakeExecutorTest {
+
+  private static final int STRANGER = 2;
+  private static final int POD = 3;
+
   private final EventLoop loop = EventLoops.start("test", 1).group().next();
   private final HandshakeExecutor executor = new HandshakeExecutor();
   private final CompletableFuture<Boolean> gate = new CompletableFuture<>();
-  private final AtomicInteger ran = new AtomicInteger();
+  private final List<Integer> ran = new CopyOnWriteArrayList<>();
 
   @AfterEach
   void stop() {
@@ -27,38 +37,98 @@ class HandshakeExecutorTest {
   }
 
   @Test
-  void givenABusyEventLoop_whenManyHandshakesWait_thenOnlyAFewAreResumedOnIt() {
-    loop.execute(
-        () -> {
-          for (int i = 0; i < 100; i++) {
-            executor.execute(ran::incrementAndGet);
-          }
-          gate.join();
-        });
+  void givenAStalledEventLoop_whenManyHandshakesWait_thenOnlyAFewAreResumedOnIt() throws Exception {
+    loop.execute(gate::join);
+
+    arrive(POD, 100);
 
     await()
         .during(Duration.ofMillis(200))
-        .untilAsserted(() -> assertThat(ran).hasValue(HandshakeExecutor.MAX_RESUMING));
+        .untilAsserted(() -> assertThat(ran).hasSize(HandshakeExecutor.MIN_RESUMING));
     gate.complete(true);
-    await().untilAsserted(() -> assertThat(ran).hasValue(100));
+    await().untilAsserted(() -> assertThat(ran).hasSize(100));
   }
 
   @Test
-  void givenASlowHandshake_whenTooManyOthersArrive_thenTheLoopGoesOnAndTheyAreRejected() {
-    CompletableFuture<Void> arrivals =
-        CompletableFuture.runAsync(
-            () -> {
-              executor.execute(gate::join);
-              for (int i = 0; i <= HandshakeExecutor.MAX_QUEUED; i++) {
-                executor.execute(ran::incrementAndGet);
-              }
-            },
-            loop);
+  void givenAnEventLoopWithManyTasks_whenHandshakesWait_thenTheyGetAShareOfIt() throws Exception {
+    for (int i = 0; i < 400; i++) {
+      loop.execute(gate::join);
+    }
 
-    assertThat(arrivals)
-        .failsWithin(Duration.ofMinutes(1))
-        .withThrowableThat()
-        .withCauseInstanceOf(RejectedExecutionException.class);
-    assertThat(ran).hasValue(0);
+    arrive(POD, 100);
+
+    await()
+        .during(Duration.ofMillis(200))
+        .untilAsserted(() -> assertThat(ran).hasSizeBetween(50, 60));
+  }
+
+  @Test
+  void givenOneAddressFillsTheQueue_whenAnotherConnects_thenItIsSecondInLineAtTheFirstOnesCost()
+      throws Exception {
+    holdTheThread();
+    Channel lastOfStranger = arrive(STRANGER, HandshakeExecutor.MAX_QUEUED);
+
+    Channel pod = arrive(POD, 1);
+    Channel oneTooMany = arrive(STRANGER, 1);
+    gate.complete(true);
+
+    await().untilAsserted(() -> assertThat(ran).hasSize(HandshakeExecutor.MAX_QUEUED));
+    assertThat(ran).startsWith(STRANGER, POD);
+    assertThat(pod.isOpen()).isTrue();
+    assertThat(List.of(lastOfStranger, oneTooMany)).noneMatch(Channel::isOpen);
+  }
+
+  @Test
+  void givenAConnectionThatClosedWhileItWaited_whenItsTurnComes_thenNoWorkIsDone()
+      throws Exception {
+    holdTheThread();
+    var unused = arrive(STRANGER, 1).close();
+    arrive(POD, 1);
+
+    gate.complete(true);
+
+    await().untilAsserted(() -> assertThat(ran).containsExactly(POD));
+  }
+
+  private void holdTheThread() throws UnknownHostException {
+    CompletableFuture<Boolean> began = new CompletableFuture<>();
+    executor
+        .of(new Connection(1))
+        .execute(
+            () -> {
+              began.complete(true);
+              gate.join();
+            });
+    began.join();
+  }
+
+  /** Returns the last of the connections. */
+  private Channel arrive(int host, int connections) throws UnknownHostException {
+    Channel connection = new Connection(host);
+    executor.of(connection).execute(() -> ran.add(host));
+    for (int i = 1; i < connections; i++) {
+      connection = arrive(host, 1);
+    }
+    return connection;
+  }
+
+  /** Comes from a loopback address, and shows the executor the test's event loop. */
+  private final class Connection extends EmbeddedChannel {
+    private final SocketAddress from;
+
+    Connection(int host) throws UnknownHostException {
+      from =
+          new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) host}), 1);
+    }
+
+    @Override
+    public SocketAddress remoteAddress() {
+      return from;
+    }
+
+    @Override
+    public EventLoop eventLoop() {
+      return Thread.currentThread().getName().startsWith("handshakes") ? loop : super.eventLoop();
+    }
   }
 }
