@@ -3,6 +3,7 @@ package io.quorumkeep.bench;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.DoubleSummaryStatistics;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
@@ -63,6 +64,15 @@ record BenchResult(
   /** The same without the load. */
   double serverCpuMicros() {
     return spent.serverCpuSeconds() * 1e6 / measured.answers();
+  }
+
+  /** The CPU time of the busiest server, divided by the mean of the others. */
+  double busiestToOthers() {
+    DoubleSummaryStatistics each =
+        target.processes().keySet().stream()
+            .mapToDouble(name -> spent.cpuSeconds().getOrDefault(name, 0.0))
+            .summaryStatistics();
+    return each.getMax() * (each.getCount() - 1) / (each.getSum() - each.getMax());
   }
 
   private long cpuPercent(double seconds) {

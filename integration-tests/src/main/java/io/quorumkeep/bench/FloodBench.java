@@ -54,13 +54,28 @@ public final class FloodBench implements Callable<Integer> {
       description = "Seconds in which only the quiet caller asks. Default: ${DEFAULT-VALUE}.")
   private int warmup = 30;
 
+  @Option(
+      names = "--flood",
+      split = ",",
+      paramLabel = "KIND",
+      description = "streams, batches, http, connections or http_connections. Default: all.")
+  private List<Flood.Kind> floods = new ArrayList<>(List.of(Flood.Kind.values()));
+
+  @Option(
+      names = "--rounds",
+      description = "Only the last one counts; earlier ones warm up. Default: ${DEFAULT-VALUE}.")
+  private int rounds = 1;
+
   @Option(names = "--granted", description = "Let the flooding caller retrieve the keys.")
   private boolean granted;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
   public static void main(String[] arguments) {
-    System.exit(new CommandLine(new FloodBench()).execute(arguments));
+    System.exit(
+        new CommandLine(new FloodBench())
+            .setCaseInsensitiveEnumValuesAllowed(true)
+            .execute(arguments));
   }
 
   /** The latencies of the quiet caller over one protocol, sorted. */
@@ -92,10 +107,16 @@ public final class FloodBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (rounds < 1 || seconds < 1) {
+      throw new CommandLine.ParameterException(
+          spec.commandLine(), "--rounds and --seconds must be positive");
+    }
     Path directory = Files.createTempDirectory("quorumkeep-bench-");
     ClusterOptions options = new ClusterOptions(3, null, ClusterOptions.FULL_SPEED, Map.of());
     try (LocalCluster cluster = LocalCluster.create(directory, options).openHttp().start()) {
-      return run(cluster, Flood.Kind.values()).stream().allMatch(Latencies::isGood) ? 0 : 1;
+      return run(cluster, floods.toArray(Flood.Kind[]::new)).stream().allMatch(Latencies::isGood)
+          ? 0
+          : 1;
     } finally {
       BenchMain.remove(directory);
     }
@@ -107,26 +128,30 @@ public final class FloodBench implements Callable<Integer> {
     BenchChannels.Identity flooder = addFlooder(cluster);
     List<String> urls =
         cluster.nodes().stream().map(node -> URI.create(node.url()).getAuthority()).toList();
-    List<Latencies> all = new ArrayList<>();
+
     try (ClusterTarget grpc =
             new ClusterTarget(
                 cluster, ClusterTarget.Nodes.ALL, requests, 1, Workload.RETRIEVE, CallMode.UNARY);
         HttpNodes http = new HttpNodes(urls, BenchChannels.Identity.ofAdmin(cluster))) {
       grpc.createKeys(KEYS);
       say("no flood: " + ask(grpc, http, Math.max(1, warmup)));
-      for (Flood.Kind kind : kinds) {
-        try (Flood flood = new Flood(kind, cluster.leader(), flooder, requests)) {
-          List<Latencies> seen = ask(grpc, http, seconds);
-          say(kind.label() + ", " + flood.answered() / seconds + "/s: " + seen);
-          if (flood.answered() == 0) {
-            throw new IllegalStateException("the flood did not reach the leader");
+      List<Latencies> last = new ArrayList<>();
+      for (int round = 0; round < rounds; round++) {
+        last.clear();
+        for (Flood.Kind kind : kinds) {
+          try (Flood flood = new Flood(kind, cluster.leader(), flooder, requests)) {
+            List<Latencies> seen = ask(grpc, http, seconds);
+            say(kind.label() + ", " + flood.answered() / seconds + "/s: " + seen);
+            if (flood.answered() == 0 && round == rounds - 1) {
+              throw new IllegalStateException("the flood did not reach the leader");
+            }
+            last.addAll(seen);
           }
-          all.addAll(seen);
         }
       }
       grpc.errors().forEach(this::say);
+      return last;
     }
-    return all;
   }
 
   private BenchChannels.Identity addFlooder(LocalCluster cluster) {

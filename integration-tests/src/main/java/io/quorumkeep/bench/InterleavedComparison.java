@@ -90,6 +90,7 @@ final class InterleavedComparison {
     add(one, "per second", result.opsPerSecond());
     add(one, "cpu us of the servers", result.serverCpuMicros());
     if (result.counts().audited() >= 0) {
+      add(one, "cpu of the busiest node x the others", result.busiestToOthers());
       double records = 1e6 / one.work().answersPerRecord();
       add(one, "audit records per cpu second of the servers", records / result.serverCpuMicros());
       add(one, "audit records per cpu second with the load", records / result.cpuMicros());

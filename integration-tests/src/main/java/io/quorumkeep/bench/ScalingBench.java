@@ -86,7 +86,7 @@ public final class ScalingBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    requireQuotas();
+    checkOptions();
 
     List<String> flags = new ArrayList<>(ClusterOptions.FULL_SPEED);
     flags.add(Jcmd.JVM_FLAG);
@@ -109,7 +109,11 @@ public final class ScalingBench implements Callable<Integer> {
     }
   }
 
-  private void requireQuotas() {
+  private void checkOptions() {
+    if (rounds < 1 || seconds <= 0 || warmup < 0) {
+      throw new ParameterException(
+          spec.commandLine(), "--rounds and --seconds must be positive, and --warmup not negative");
+    }
     if (!CpuQuota.isAvailable()) {
       throw new ParameterException(
           spec.commandLine(), "CPU quotas need root, and writable cgroups");
@@ -132,6 +136,8 @@ public final class ScalingBench implements Callable<Integer> {
       // The smaller one last: it is done before the idle connections of the other time out.
       six.warmUp(warmup);
       three.warmUp(warmup);
+      six.endWarmUp();
+      three.endWarmUp();
       small.limit(cores);
       large.limit(cores);
       for (int round = 0; round < rounds; round++) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Three voters and any number of listeners, each with its own CPU quota. */
@@ -75,6 +76,16 @@ final class ScalingCluster implements AutoCloseable {
         .nodes()
         .forEach(node -> used.put(node.name(), ProcFsStats.secondsWithoutCompilers(node.pid())));
     return used;
+  }
+
+  /** How many log entries the leader has committed so far. */
+  long entries() {
+    return Math.round(
+        Objects.requireNonNull(cluster.leader().get("/metrics"))
+            .lines()
+            .filter(line -> line.startsWith("quorumkeep_raft_commit_index"))
+            .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+            .sum());
   }
 
   int size() {

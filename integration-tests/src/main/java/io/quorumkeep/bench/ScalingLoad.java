@@ -19,8 +19,9 @@ final class ScalingLoad implements AutoCloseable {
   private final String label;
   private final Consumer<String> out;
   private final int callers;
-  private final long recordedBefore;
+
   private final List<Double> rates = new ArrayList<>();
+  private long recordedBefore;
   private long answers;
   private long failures;
 
@@ -35,7 +36,6 @@ final class ScalingLoad implements AutoCloseable {
     this.target = cluster.connect(workload, to);
     this.label = workload.label() + ", " + cluster.size() + " nodes";
     this.callers = workload.callersPerNode() * cluster.size();
-    this.recordedBefore = target.recorded();
   }
 
   List<Double> rates() {
@@ -66,6 +66,16 @@ final class ScalingLoad implements AutoCloseable {
     }
   }
 
+  /** Begins to count. A cold node may time out, which is reported but is not what this measures. */
+  void endWarmUp() {
+    if (failures > 0) {
+      out.accept(label + ": " + failures + " calls failed during the warm-up");
+    }
+    recordedBefore = target.recorded();
+    answers = 0;
+    failures = 0;
+  }
+
   /** Writes flame graphs of the leader and of a follower. */
   void profile(Profiler profiler, String name, double seconds) throws InterruptedException {
     profiler.start(target.processesByRole());
@@ -82,6 +92,7 @@ final class ScalingLoad implements AutoCloseable {
 
   /** Takes a turn, and reports its rate and what a use cost each node. */
   void measure(double seconds) throws InterruptedException {
+    long entriesBefore = cluster.entries();
     LoadGenerator load = new LoadGenerator(target, callers);
     load.start();
     var unused = load.measure(LEAD_SECONDS);
@@ -92,7 +103,13 @@ final class ScalingLoad implements AutoCloseable {
     double rate = measured.answers() / measured.seconds();
     rates.add(rate);
     StringBuilder line =
-        new StringBuilder(String.format(Locale.ROOT, "%s: %.0f/s; cpu us per use:", label, rate));
+        new StringBuilder(
+            String.format(
+                Locale.ROOT,
+                "%s: %.0f/s; %.1f uses per entry; cpu us per use:",
+                label,
+                rate,
+                (double) load.answers() / (cluster.entries() - entriesBefore)));
     after.forEach(
         (node, used) ->
             line.append(' ')
