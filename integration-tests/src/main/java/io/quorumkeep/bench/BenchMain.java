@@ -329,7 +329,7 @@ public final class BenchMain implements Callable<Integer> {
 
   private List<ClusterTarget.Nodes> allNodes() {
     return options.to.stream()
-        .map(name -> ClusterTarget.Nodes.valueOf(name.toUpperCase(Locale.ROOT)))
+        .map(name -> ClusterTarget.Nodes.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_')))
         .toList();
   }
 

@@ -93,8 +93,8 @@ final class BenchOptions {
       defaultValue = "all",
       paramLabel = "NODES",
       description =
-          "all: round robin over the nodes; leader or follower: only that node; preferred: those"
-              + " that say so. With --interleave also several."
+          "all: round robin over the nodes; leader or follower: only that node; preferred or"
+              + " preferred-batch: those that pass that check. With --interleave also several."
               + " Default: ${DEFAULT-VALUE}.")
   List<String> to = new ArrayList<>();
 

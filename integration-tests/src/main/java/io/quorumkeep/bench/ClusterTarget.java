@@ -74,18 +74,23 @@ final class ClusterTarget implements LoadTarget {
     /** Always the same one, while the leader is. */
     FOLLOWER,
     /** Those that a load balancer chooses by {@code /preferred}, in turn. */
-    PREFERRED;
+    PREFERRED,
+    /** The same with {@code /preferred-batch}. */
+    PREFERRED_BATCH;
 
     String label() {
-      return name().toLowerCase(Locale.ROOT);
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     List<NodeProcess> of(LocalCluster cluster) {
       if (this == ALL) {
         return cluster.nodes();
       }
-      if (this == PREFERRED) {
-        return cluster.nodes().stream().filter(node -> node.get("/preferred") != null).toList();
+      if (this == PREFERRED || this == PREFERRED_BATCH) {
+        List<NodeProcess> passing =
+            cluster.nodes().stream().filter(node -> node.get("/" + label()) != null).toList();
+        // An older build has no such endpoint.
+        return passing.isEmpty() ? cluster.nodes() : passing;
       }
       NodeProcess leader = cluster.leader();
       return cluster.nodes().stream()

@@ -11,6 +11,7 @@ import io.quorumkeep.node.cluster.healing.HealJournal;
 import io.quorumkeep.node.cluster.healing.Quarantine;
 import io.quorumkeep.node.cluster.healing.RejoinMonitor;
 import io.quorumkeep.node.cluster.healing.ReplicaFault;
+import io.quorumkeep.node.cluster.health.Offload;
 import io.quorumkeep.node.cluster.kubernetes.StatefulSetScaleSource;
 import io.quorumkeep.node.crypto.Argon2Cost;
 import io.quorumkeep.node.crypto.EntropySource;
@@ -193,8 +194,7 @@ public final class Node implements AutoCloseable {
         () -> replica.clusterView().checkProduction(replica.stateMachine()::usage));
     startupGate.start();
     rejoin.start(config.node(), replica.faults(), replica.materials()::isSealed, openingThread);
-    new PollingLoop(openingThread, Duration.ofSeconds(1))
-        .startLater(() -> api.setPreferred(preference().stream().allMatch(HealthCheck::passes)));
+    new PollingLoop(openingThread, Duration.ofSeconds(1)).startLater(this::publishPreferences);
   }
 
   static Node start(NodeConfig config, Context context) {
@@ -291,10 +291,16 @@ public final class Node implements AutoCloseable {
   }
 
   /** Readiness, and whether other nodes should serve in this one's place. */
-  List<HealthCheck> preference() {
-    return Stream.concat(
-            ready.stream(), Stream.of(HealthCheck.required("offload", replica::whyOffloaded)))
-        .toList();
+  List<HealthCheck> preference(Offload callers) {
+    HealthCheck offload = HealthCheck.required("offload", () -> replica.whyOffloaded(callers));
+    return Stream.concat(ready.stream(), Stream.of(offload)).toList();
+  }
+
+  private void publishPreferences() {
+    for (Offload callers : Offload.values()) {
+      api.setPreferred(
+          callers.healthName(), preference(callers).stream().allMatch(HealthCheck::passes));
+    }
   }
 
   String digest() {

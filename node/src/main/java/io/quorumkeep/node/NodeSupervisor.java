@@ -118,7 +118,7 @@ public final class NodeSupervisor {
       started.metrics().watchLog(logGuard);
       OperationsServer server = serve(started.metrics(), started.liveness(), started.readiness());
       server.serveDigest(started::digest);
-      server.servePreference(started.preference());
+      server.servePreference(started::preference);
     } catch (RuntimeException e) {
       if (!fencing.tryFence("starting", e)) {
         throw e;

@@ -19,6 +19,7 @@ import io.quorumkeep.node.cluster.health.ElectionMonitor;
 import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.cluster.health.MemberProbe;
 import io.quorumkeep.node.cluster.health.MemberReports;
+import io.quorumkeep.node.cluster.health.Offload;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.domain.production.NodeSetup;
@@ -341,7 +342,7 @@ public final class Replica implements AutoCloseable {
         new ClusterView.News(
             clocks::lastHeard,
             readiness()::problems,
-            this::whyOffloaded,
+            () -> whyOffloaded(Offload.SINGLE_CALLS),
             formation.seeds()::warning,
             elections::isStalled,
             () -> faults.faults(clocks.lastHeard()),
@@ -370,8 +371,8 @@ public final class Replica implements AutoCloseable {
   }
 
   /** Why callers should choose another node; empty if they should not. */
-  String whyOffloaded() {
-    return reports.whyOffloaded(raft.log().status().isLeader());
+  String whyOffloaded(Offload callers) {
+    return reports.whyOffloaded(raft.log().status().isLeader(), callers);
   }
 
   /** Why this node is sealed, if it is. */

@@ -91,6 +91,9 @@ class MembersIT {
                   .filteredOn(node -> node.get("/preferred") == null)
                   .containsExactly(cluster.leader());
               assertThat(five)
+                  .filteredOn(node -> node.get("/preferred-batch") == null)
+                  .containsExactly(cluster.leader());
+              assertThat(five)
                   .filteredOn(node -> !isPreferredOverGrpc(cluster, node))
                   .containsExactly(cluster.leader());
             });

@@ -22,11 +22,6 @@ public final class MemberReports {
 
   static final Duration EXPIRY = Duration.ofSeconds(5);
 
-  /**
-   * With fewer, each would get so many of the leader's callers that it became the limit instead.
-   */
-  private static final int MIN_READY_OTHERS = 4;
-
   private static final int BYTES = 1 + Long.BYTES;
 
   private final Supplier<Report> own;
@@ -64,13 +59,12 @@ public final class MemberReports {
   }
 
   /**
-   * Why callers should choose another node; empty if they should not. The leader also replicates
-   * and publishes every use, so with an equal share of the callers it limits the whole cluster. It
-   * still serves whoever calls it.
+   * Why callers should choose another node; empty if they should not. It still serves whoever calls
+   * it.
    */
-  public String whyOffloaded(boolean isLeader) {
+  public String whyOffloaded(boolean isLeader, Offload callers) {
     int others = ofReadyMembers().size();
-    return isLeader && others >= MIN_READY_OTHERS
+    return isLeader && others >= callers.minReadyOthers()
         ? "this node is the leader, and " + others + " other members are ready"
         : "";
   }

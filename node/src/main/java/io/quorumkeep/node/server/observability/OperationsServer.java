@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.observability;
 
+import io.quorumkeep.node.cluster.health.Offload;
 import io.quorumkeep.node.server.observability.http.PageResponse;
 import io.quorumkeep.node.server.observability.http.PageServer;
 import java.io.ByteArrayOutputStream;
@@ -13,8 +14,8 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public final class OperationsServer implements AutoCloseable {
   private final PageServer server;
   private volatile Sources sources;
   private volatile @Nullable Supplier<String> digest;
-  private volatile @Nullable List<HealthCheck> preference;
+  private volatile Function<Offload, List<HealthCheck>> preference;
 
   private record Sources(Metrics metrics, List<HealthCheck> live, List<HealthCheck> ready) {
     Sources {
@@ -51,6 +52,7 @@ public final class OperationsServer implements AutoCloseable {
   private OperationsServer(
       InetSocketAddress address, Metrics metrics, List<HealthCheck> live, List<HealthCheck> ready) {
     this.sources = new Sources(metrics, live, ready);
+    this.preference = callers -> ready;
     this.server =
         new PageServer(
             address,
@@ -63,8 +65,10 @@ public final class OperationsServer implements AutoCloseable {
                 () -> health("readyz", sources.ready(), false),
                 "/readyz?verbose",
                 () -> health("readyz", sources.ready(), true),
-                "/preferred",
-                this::preferred,
+                "/" + Offload.SINGLE_CALLS.healthName(),
+                () -> preferred(Offload.SINGLE_CALLS),
+                "/" + Offload.BATCH_CALLS.healthName(),
+                () -> preferred(Offload.BATCH_CALLS),
                 "/metrics",
                 this::scrape,
                 "/threads",
@@ -102,14 +106,14 @@ public final class OperationsServer implements AutoCloseable {
   }
 
   /** Gives {@code /preferred} its own checks. Until then it has those of {@code /readyz}. */
-  public void servePreference(List<HealthCheck> checks) {
+  public void servePreference(Function<Offload, List<HealthCheck>> checks) {
     preference = checks;
   }
 
   /** Serves other metrics and checks, and no digest, without closing the port. */
   public void replace(Metrics metrics, List<HealthCheck> live, List<HealthCheck> ready) {
     digest = null;
-    preference = null;
+    preference = callers -> ready;
     sources = new Sources(metrics, live, ready);
   }
 
@@ -128,8 +132,8 @@ public final class OperationsServer implements AutoCloseable {
         report.healthy() ? PageResponse.OK : PageResponse.UNAVAILABLE, report.text());
   }
 
-  private PageResponse preferred() {
-    return health("preferred", Objects.requireNonNullElse(preference, sources.ready()), false);
+  private PageResponse preferred(Offload callers) {
+    return health(callers.healthName(), preference.apply(callers), false);
   }
 
   private PageResponse scrape() {

@@ -13,6 +13,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
 import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.cluster.health.Offload;
 import io.quorumkeep.node.transport.netty.CallObserver;
 import io.quorumkeep.node.transport.netty.EventLoops;
 import io.quorumkeep.node.transport.netty.ReloadingSslContext;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,9 +44,6 @@ import org.slf4j.LoggerFactory;
 public final class GrpcServer implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(GrpcServer.class);
   private static final int FLOW_CONTROL_WINDOW = 4 << 20;
-
-  /** The name under which the health service says whether clients should choose this node. */
-  public static final String PREFERRED = "preferred";
 
   private final GrpcServerSettings settings;
   private final HealthStatusManager health = new HealthStatusManager();
@@ -174,12 +173,13 @@ public final class GrpcServer implements AutoCloseable {
     health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
     serviceNames.forEach(name -> health.setStatus(name, status));
     if (!serving) {
-      setPreferred(false);
+      Stream.of(Offload.values()).forEach(each -> setPreferred(each.healthName(), false));
     }
   }
 
-  public void setPreferred(boolean preferred) {
-    health.setStatus(PREFERRED, preferred ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
+  /** What the health service says under the name of an {@link Offload}. */
+  public void setPreferred(String name, boolean preferred) {
+    health.setStatus(name, preferred ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
   }
 
   /**

@@ -47,17 +47,19 @@ class MemberReportsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "true, 0 0 0 0, true",
-    "false, 0 0 0 0, false",
-    "true, 0 0 0, false",
-    "true, 0 0 0 sealed sealed, false",
-    "true, 0 0 0 old old, false"
+    "SINGLE_CALLS, true, 0 0 0 0, true",
+    "SINGLE_CALLS, false, 0 0 0 0, false",
+    "SINGLE_CALLS, true, 0 0 0, false",
+    "SINGLE_CALLS, true, 0 0 0 sealed sealed, false",
+    "SINGLE_CALLS, true, 0 0 0 old old, false",
+    "BATCH_CALLS, true, 0 0, true",
+    "BATCH_CALLS, true, 0 sealed, false"
   })
-  void givenMembers_whenJudged_thenOnlyALeaderWithFourReadyOthersIsOffloaded(
-      boolean isLeader, String members, boolean isOffloaded) {
+  void givenMembers_whenJudged_thenOnlyALeaderWithEnoughReadyOthersIsOffloaded(
+      Offload callers, boolean isLeader, String members, boolean isOffloaded) {
     hear(members);
 
-    assertThat(!reports.whyOffloaded(isLeader).isEmpty()).isEqualTo(isOffloaded);
+    assertThat(!reports.whyOffloaded(isLeader, callers).isEmpty()).isEqualTo(isOffloaded);
   }
 
   @ParameterizedTest
@@ -74,7 +76,7 @@ class MemberReportsTest {
 
     time.runFor(MemberReports.EXPIRY);
 
-    assertThat(reports.whyOffloaded(true)).isEmpty();
+    assertThat(reports.whyOffloaded(true, Offload.BATCH_CALLS)).isEmpty();
     assertThat(reports.cpuWaitOfMost()).isZero();
   }
 }

@@ -90,7 +90,7 @@ class OperationsServerTest {
     assertThat(get("/preferred").statusCode()).isEqualTo(200);
 
     server.servePreference(
-        List.of(HealthCheck.required("offload", () -> "this node is the leader")));
+        callers -> List.of(HealthCheck.required("offload", () -> "this node is the leader")));
 
     assertThat(get("/readyz").statusCode()).isEqualTo(200);
     assertThat(get("/preferred").statusCode()).isEqualTo(503);
