@@ -194,7 +194,7 @@ public final class Node implements AutoCloseable {
         () -> replica.clusterView().checkProduction(replica.stateMachine()::usage));
     startupGate.start();
     rejoin.start(config.node(), replica.faults(), replica.materials()::isSealed, openingThread);
-    new PollingLoop(openingThread, Duration.ofSeconds(1)).startLater(this::publishPreferences);
+    new PollingLoop(openingThread, Duration.ofSeconds(1)).start(this::publishPreferences);
   }
 
   static Node start(NodeConfig config, Context context) {

@@ -13,7 +13,6 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
 import io.quorumkeep.node.api.operations.OperationRegistry;
-import io.quorumkeep.node.cluster.health.Offload;
 import io.quorumkeep.node.transport.netty.CallObserver;
 import io.quorumkeep.node.transport.netty.EventLoops;
 import io.quorumkeep.node.transport.netty.ReloadingSslContext;
@@ -26,8 +25,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +48,7 @@ public final class GrpcServer implements AutoCloseable {
   private final GrpcServerSettings settings;
   private final HealthStatusManager health = new HealthStatusManager();
   private final List<String> serviceNames = new ArrayList<>();
+  private final Set<String> preferences = ConcurrentHashMap.newKeySet();
   private final ConnectionFilter gate;
   private final ReloadingSslContext tls;
   private final EventLoops loops;
@@ -173,12 +174,13 @@ public final class GrpcServer implements AutoCloseable {
     health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
     serviceNames.forEach(name -> health.setStatus(name, status));
     if (!serving) {
-      Stream.of(Offload.values()).forEach(each -> setPreferred(each.healthName(), false));
+      preferences.forEach(name -> setPreferred(name, false));
     }
   }
 
-  /** What the health service says under the name of an {@link Offload}. */
+  /** Says under a further name of the health service whether clients should choose this node. */
   public void setPreferred(String name, boolean preferred) {
+    preferences.add(name);
     health.setStatus(name, preferred ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
   }
 
