@@ -8,9 +8,10 @@ import java.time.Duration;
 /**
  * Makes log entries fewer and fuller while nodes are short of CPU. Confined to one thread.
  *
- * <p>An entry costs every member as much CPU time as dozens of requests. So batches keep a distance
- * of twice the {@link CpuWait}, which a round trip suffers anyway. That saves CPU time, the wait
- * shrinks, and so does the distance. A lone caller gains nothing from it, and is not paced.
+ * <p>An entry costs every member as much CPU time as dozens of requests. So batches leave at an
+ * interval of twice the {@link CpuWait}, which a round trip suffers anyway. That saves CPU time,
+ * the wait shrinks, and so does the interval. A lone caller gains nothing from it, and is not
+ * paced.
  */
 final class BatchPacer {
 
@@ -34,7 +35,7 @@ final class BatchPacer {
   /**
    * Begins without a load.
    *
-   * @param goOn asks again, when the distance has passed
+   * @param goOn asks again, when the interval has passed
    */
   BatchPacer(CpuWait cpuWait, Scheduler scheduler, TimeSource time, Runnable goOn) {
     this.cpuWait = cpuWait;
@@ -44,7 +45,7 @@ final class BatchPacer {
   }
 
   /** The least time between two batches; usually zero. */
-  Duration distance() {
+  Duration interval() {
     long wait = cpuWait.nanos();
     boolean isPaced = concurrency >= MIN_CONCURRENCY && wait >= MIN_CPU_WAIT.toNanos();
     return Duration.ofNanos(isPaced ? 2 * wait : 0);
@@ -52,9 +53,9 @@ final class BatchPacer {
 
   /** Whether a batch that is not full should wait. */
   boolean isTooEarly() {
-    long distance = distance().toNanos();
-    long remaining = distance - (time.nanos() - leftAtNanos);
-    if (distance == 0 || remaining <= 0) {
+    long interval = interval().toNanos();
+    long remaining = interval - (time.nanos() - leftAtNanos);
+    if (interval == 0 || remaining <= 0) {
       return false;
     }
     if (!isTimerSet) {

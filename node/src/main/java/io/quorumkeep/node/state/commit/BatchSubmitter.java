@@ -281,14 +281,14 @@ final class BatchSubmitter {
 
   /** While entries are paced, the next one is most likely on its way. */
   private void announceCommit(ReplicatedLog log) {
-    Duration distance = pacer.distance();
-    if (distance.isZero()) {
+    Duration interval = pacer.interval();
+    if (interval.isZero()) {
       log.announceCommit();
       return;
     }
     long before = departures;
     scheduler.after(
-        distance.multipliedBy(2),
+        interval.multipliedBy(2),
         () -> {
           if (departures == before) {
             log.announceCommit();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A round takes a millisecond, and paced entries keep a distance of 40. */
+/** A round takes a millisecond, and paced entries leave at an interval of 40. */
 class BatchPacerTest {
 
   private static final Duration CPU_WAIT = Duration.ofMillis(20);
