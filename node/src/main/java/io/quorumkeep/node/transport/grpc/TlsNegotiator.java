@@ -39,7 +39,7 @@ final class TlsNegotiator implements ProtocolNegotiator {
       @Override
       public void handlerAdded(ChannelHandlerContext context) {
         ProtocolNegotiator negotiator =
-            standard.newNegotiator(new FixedObjectPool<>(tls.handshakeExecutor(context.channel())));
+            standard.newNegotiator(new FixedObjectPool<>(tls.queueHandshake(context.channel())));
         context.pipeline().replace(this, null, negotiator.newHandler(connection));
       }
     };

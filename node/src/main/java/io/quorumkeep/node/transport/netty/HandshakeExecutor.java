@@ -4,8 +4,8 @@ package io.quorumkeep.node.transport.netty;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
-import io.grpc.netty.shaded.io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,9 +13,11 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,24 +25,29 @@ import org.jspecify.annotations.Nullable;
  * not delay the calls of existing ones.
  *
  * <p>Anybody can begin a handshake, so client addresses take turns. When the queue is full, the
- * address with the most tasks loses its newest connection.
+ * address with the most tasks loses its newest connection. An address finishes the handshakes that
+ * it has begun first, or in a burst all would time out together.
  *
  * <p>The most expensive task verifies the client's certificate chain. Netty resumes a handshake on
- * its event loop, where BoringSSL signs and exchanges keys. An earlier task precedes that step too,
- * so the number of such steps that wait on the event loop can be limited.
+ * its event loop, where BoringSSL signs and exchanges keys. A task precedes each such step, if only
+ * that of the {@link HandshakeReadGate}, so the number of steps that wait on the event loop can be
+ * limited.
  */
 final class HandshakeExecutor implements AutoCloseable {
 
   static final int MAX_QUEUED = 2_048;
 
-  /** A response waits behind this many resumed handshakes on an otherwise idle event loop. */
-  static final int MIN_RESUMING = 4;
+  /** A response waits behind this many resumed handshakes. */
+  static final int MAX_RESUMING = 4;
 
-  /** On a busy event loop they may be one task in this many, or they would starve. */
-  private static final int TASKS_PER_HANDSHAKE = 8;
+  /** One that waits longer on a busy event loop no longer counts, or handshakes would starve. */
+  static final Duration MAX_RESUME_WAIT = Duration.ofMillis(100);
 
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(new DefaultThreadFactory("handshakes", /* daemon= */ true));
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          new DefaultThreadFactory("handshakes", /* daemon= */ true));
+
+  private final Duration maxResumeWait;
 
   // Guarded by this. The first address is next.
   private final Map<String, Deque<Task>> byAddress = new LinkedHashMap<>();
@@ -50,12 +57,17 @@ final class HandshakeExecutor implements AutoCloseable {
 
   private record Task(Channel connection, Runnable work) {}
 
+  HandshakeExecutor(Duration maxResumeWait) {
+    this.maxResumeWait = maxResumeWait;
+  }
+
   /** The executor for the tasks of one connection. */
   Executor of(Channel connection) {
     String address =
         ConnectionTable.callerAt(((InetSocketAddress) connection.remoteAddress()).getAddress());
+    AtomicBoolean hasBegun = new AtomicBoolean();
     return work -> {
-      Task evicted = add(address, new Task(connection, work));
+      Task evicted = add(address, new Task(connection, work), hasBegun.getAndSet(true));
       if (evicted != null) {
         var unused = evicted.connection().close();
       }
@@ -63,8 +75,13 @@ final class HandshakeExecutor implements AutoCloseable {
   }
 
   /** Returns the task that has lost its place, if any. */
-  private synchronized @Nullable Task add(String address, Task task) {
-    byAddress.computeIfAbsent(address, none -> new ArrayDeque<>()).add(task);
+  private synchronized @Nullable Task add(String address, Task task, boolean hasBegun) {
+    Deque<Task> tasks = byAddress.computeIfAbsent(address, none -> new ArrayDeque<>());
+    if (hasBegun) {
+      tasks.addFirst(task);
+    } else {
+      tasks.addLast(task);
+    }
     drainSoon();
     if (queued < MAX_QUEUED) {
       queued++;
@@ -105,7 +122,7 @@ final class HandshakeExecutor implements AutoCloseable {
   private synchronized @Nullable Task next() {
     String address = byAddress.keySet().stream().findFirst().orElse(null);
     Deque<Task> tasks = byAddress.get(address);
-    if (tasks == null || resuming >= maxResuming(tasks.getFirst().connection().eventLoop())) {
+    if (tasks == null || resuming >= MAX_RESUMING) {
       isDraining = false;
       return null;
     }
@@ -119,11 +136,6 @@ final class HandshakeExecutor implements AutoCloseable {
     return task;
   }
 
-  private static int maxResuming(EventLoop loop) {
-    return Math.max(
-        MIN_RESUMING, ((SingleThreadEventExecutor) loop).pendingTasks() / TASKS_PER_HANDSHAKE);
-  }
-
   private synchronized void continueDraining() {
     isDraining = false;
     drainSoon();
@@ -131,10 +143,18 @@ final class HandshakeExecutor implements AutoCloseable {
 
   /** The task has queued its handshake's next step on the loop, so this runs after that. */
   private void releaseAfterResuming(EventLoop loop) {
+    AtomicBoolean isReleased = new AtomicBoolean();
+    Runnable once =
+        () -> {
+          if (!isReleased.getAndSet(true)) {
+            release();
+          }
+        };
     try {
-      loop.execute(this::release);
+      loop.execute(once);
+      var unused = thread.schedule(once, maxResumeWait.toNanos(), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException stopped) {
-      release();
+      once.run();
     }
   }
 

@@ -84,7 +84,8 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
   private final SslProvider provider;
   private final TlsRenewal renewal;
   private final HandshakeCounts handshakes = new HandshakeCounts();
-  private final HandshakeExecutor handshakeExecutor = new HandshakeExecutor();
+  private final HandshakeExecutor handshakeExecutor =
+      new HandshakeExecutor(HandshakeExecutor.MAX_RESUME_WAIT);
   private volatile SslContext context;
 
   /** Throws {@link IllegalArgumentException} that says which file cannot be used, and why. */
@@ -123,9 +124,13 @@ public final class ReloadingSslContext extends SslContext implements AutoCloseab
     return handshakes;
   }
 
-  /** Where the delegated tasks of a connection's engine must run. */
-  public Executor handshakeExecutor(Channel connection) {
-    return handshakeExecutor.of(connection);
+  /**
+   * Makes a new connection's handshake take turns, and returns where its engine's tasks must run.
+   */
+  public Executor queueHandshake(Channel connection) {
+    Executor turns = handshakeExecutor.of(connection);
+    connection.pipeline().addFirst(new HandshakeReadGate(turns));
+    return turns;
   }
 
   private SslContext build(TlsIdentity identity) {

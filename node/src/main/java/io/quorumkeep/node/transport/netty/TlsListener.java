@@ -85,7 +85,7 @@ public final class TlsListener implements AutoCloseable {
       var unused = channel.close();
       return;
     }
-    SslHandler secure = tls.newHandler(channel.alloc(), tls.handshakeExecutor(channel));
+    SslHandler secure = tls.newHandler(channel.alloc(), tls.queueHandshake(channel));
     secure.setHandshakeTimeoutMillis(settings.handshakeTimeout().toMillis());
     channel.pipeline().addLast(secure);
     connection.handlers().forEach(channel.pipeline()::addLast);

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,9 +24,11 @@ class HandshakeExecutorTest {
 
   private static final int STRANGER = 2;
   private static final int POD = 3;
+  private static final int FIRST_STEP = -1;
+  private static final int NEXT_STEP = -2;
 
   private final EventLoop loop = EventLoops.start("test", 1).group().next();
-  private final HandshakeExecutor executor = new HandshakeExecutor();
+  private HandshakeExecutor executor = new HandshakeExecutor(Duration.ofHours(1));
   private final CompletableFuture<Boolean> gate = new CompletableFuture<>();
   private final List<Integer> ran = new CopyOnWriteArrayList<>();
 
@@ -44,22 +47,34 @@ class HandshakeExecutorTest {
 
     await()
         .during(Duration.ofMillis(200))
-        .untilAsserted(() -> assertThat(ran).hasSize(HandshakeExecutor.MIN_RESUMING));
+        .untilAsserted(() -> assertThat(ran).hasSize(HandshakeExecutor.MAX_RESUMING));
     gate.complete(true);
     await().untilAsserted(() -> assertThat(ran).hasSize(100));
   }
 
   @Test
-  void givenAnEventLoopWithManyTasks_whenHandshakesWait_thenTheyGetAShareOfIt() throws Exception {
-    for (int i = 0; i < 400; i++) {
-      loop.execute(gate::join);
-    }
+  void givenAnEventLoopThatStaysBusy_whenHandshakesWait_thenTheyDoNotStarve() throws Exception {
+    executor.close();
+    executor = new HandshakeExecutor(HandshakeExecutor.MAX_RESUME_WAIT);
+    loop.execute(gate::join);
 
-    arrive(POD, 100);
+    arrive(POD, 3 * HandshakeExecutor.MAX_RESUMING);
 
-    await()
-        .during(Duration.ofMillis(200))
-        .untilAsserted(() -> assertThat(ran).hasSizeBetween(50, 60));
+    await().untilAsserted(() -> assertThat(ran).hasSize(3 * HandshakeExecutor.MAX_RESUMING));
+  }
+
+  @Test
+  void givenNewConnectionsWait_whenAnEarlierOneHasItsNextStep_thenThatGoesFirst() throws Exception {
+    Executor earlier = executor.of(new Connection(POD));
+    earlier.execute(() -> ran.add(FIRST_STEP));
+    await().until(() -> !ran.isEmpty());
+    holdTheThread();
+    arrive(POD, 2);
+
+    earlier.execute(() -> ran.add(NEXT_STEP));
+    gate.complete(true);
+
+    await().untilAsserted(() -> assertThat(ran).containsExactly(FIRST_STEP, NEXT_STEP, POD, POD));
   }
 
   @Test
