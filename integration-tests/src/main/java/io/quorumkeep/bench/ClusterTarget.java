@@ -29,7 +29,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -349,9 +348,7 @@ final class ClusterTarget implements LoadTarget {
   @Override
   public double collectorSeconds() {
     return cluster.nodes().stream()
-        .flatMap(node -> Objects.requireNonNullElse(node.get("/metrics"), "").lines())
-        .filter(line -> line.startsWith("jvm_gc_pause_seconds_sum"))
-        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+        .mapToDouble(node -> node.metric("jvm_gc_pause_seconds_sum"))
         .sum();
   }
 

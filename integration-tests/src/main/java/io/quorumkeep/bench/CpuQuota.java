@@ -17,7 +17,8 @@ final class CpuQuota implements AutoCloseable {
   /** Moves the process into a new cgroup, which has no limit yet. */
   CpuQuota(long pid) throws IOException {
     group = (IS_V2 ? V2 : V1).resolve("quorumkeep-bench-" + pid);
-    Files.createDirectory(group);
+    // An interrupted run may have left it.
+    Files.createDirectories(group);
     Files.writeString(group.resolve("cgroup.procs"), Long.toString(pid));
     if (!IS_V2) {
       exemptCompilers(pid);

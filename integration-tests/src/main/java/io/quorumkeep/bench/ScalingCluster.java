@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Three voters and any number of listeners, each with its own CPU quota. */
@@ -80,12 +79,7 @@ final class ScalingCluster implements AutoCloseable {
 
   /** How many log entries the leader has committed so far. */
   long entries() {
-    return Math.round(
-        Objects.requireNonNull(cluster.leader().get("/metrics"))
-            .lines()
-            .filter(line -> line.startsWith("quorumkeep_raft_commit_index"))
-            .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-            .sum());
+    return Math.round(cluster.leader().metric("quorumkeep_raft_commit_index"));
   }
 
   int size() {

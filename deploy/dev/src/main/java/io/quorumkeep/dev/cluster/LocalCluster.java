@@ -309,9 +309,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   private static boolean isLeader(NodeProcess node) {
-    String metrics = node.get("/metrics");
-    return metrics != null
-        && metrics.lines().anyMatch(line -> line.startsWith("quorumkeep_raft_is_leader 1"));
+    return node.metric("quorumkeep_raft_is_leader") > 0;
   }
 
   @Override

@@ -355,6 +355,17 @@ public final class NodeProcess {
     return answer != null && answer.statusCode() == 200 ? answer.body() : null;
   }
 
+  /**
+   * Adds up the samples of {@code /metrics} whose lines begin so; 0 if the node does not respond.
+   */
+  public double metric(String prefix) {
+    return Objects.requireNonNullElse(get("/metrics"), "")
+        .lines()
+        .filter(line -> line.startsWith(prefix))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+        .sum();
+  }
+
   private @Nullable HttpResponse<String> ask(String page, Duration timeout) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + plan.operationsPort() + page))
