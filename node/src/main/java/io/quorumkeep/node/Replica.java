@@ -342,7 +342,7 @@ public final class Replica implements AutoCloseable {
         new ClusterView.News(
             clocks::lastHeard,
             readiness()::problems,
-            () -> whyOffloaded(Offload.SINGLE_CALLS),
+            () -> whyOffloaded(Offload.BATCH_CALLS),
             formation.seeds()::warning,
             elections::isStalled,
             () -> faults.faults(clocks.lastHeard()),

@@ -11,6 +11,7 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.quorumkeep.client.QuorumkeepClient;
+import io.quorumkeep.client.RetrievalResult;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
@@ -33,6 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 class MembersIT {
   private static final String KEY = "namespaces/pay/keys/card";
   private static final int MORE_NODES = 5;
+  private static final List<String> CHECKS = List.of("preferred", "preferred-batch");
+
+  /** With round robin, one of them would reach the leader. */
+  private static final int BATCHES = 25;
 
   /** Long, because nodes that start need the CPUs. */
   private static final Duration REST = Duration.ofMillis(200);
@@ -49,9 +54,11 @@ class MembersIT {
           KeyCreationLoad creating = KeyCreationLoad.start(admin, REST)) {
         drill.add(cluster.node("node-2"), cluster.node("node-3"));
         drill.awaitVotes();
+        awaitAvoided(cluster, drill.members(), List.of("preferred-batch"));
         drill.add(cluster.node("node-4"), cluster.node("node-5"));
         drill.awaitVotes();
-        awaitOnlyTheLeaderAvoided(cluster, drill.members());
+        awaitAvoided(cluster, drill.members(), CHECKS);
+        awaitBatchesAvoidTheLeader(cluster, admin);
         drill.remove(cluster.node("node-1"));
         drill.remove(cluster.leader());
         drill.awaitVotes();
@@ -82,29 +89,51 @@ class MembersIT {
     return cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
   }
 
-  private static void awaitOnlyTheLeaderAvoided(LocalCluster cluster, List<NodeProcess> five) {
+  /** The leader fails exactly these checks, and the others none, over HTTP and gRPC. */
+  private static void awaitAvoided(
+      LocalCluster cluster, List<NodeProcess> members, List<String> failing) {
+    for (String check : CHECKS) {
+      await(check)
+          .atMost(ChaosInvariants.TIMEOUT)
+          .untilAsserted(
+              () -> {
+                List<NodeProcess> avoided =
+                    failing.contains(check) ? List.of(cluster.leader()) : List.of();
+                assertThat(members)
+                    .filteredOn(node -> node.get("/" + check) == null)
+                    .isEqualTo(avoided);
+                assertThat(members)
+                    .filteredOn(node -> !passesOverGrpc(cluster, node, check))
+                    .isEqualTo(avoided);
+              });
+    }
+  }
+
+  private static void awaitBatchesAvoidTheLeader(LocalCluster cluster, QuorumkeepClient client) {
     await()
         .atMost(ChaosInvariants.TIMEOUT)
         .untilAsserted(
             () -> {
-              assertThat(five)
-                  .filteredOn(node -> node.get("/preferred") == null)
-                  .containsExactly(cluster.leader());
-              assertThat(five)
-                  .filteredOn(node -> node.get("/preferred-batch") == null)
-                  .containsExactly(cluster.leader());
-              assertThat(five)
-                  .filteredOn(node -> !isPreferredOverGrpc(cluster, node))
-                  .containsExactly(cluster.leader());
+              NodeProcess leader = cluster.leader();
+              double before = batchesServedBy(leader);
+              for (int i = 0; i < BATCHES; i++) {
+                assertThat(client.retrieveAll(List.of(KEY, KEY)))
+                    .hasOnlyElementsOfType(RetrievalResult.Released.class);
+              }
+              assertThat(batchesServedBy(leader)).isEqualTo(before);
             });
   }
 
-  private static boolean isPreferredOverGrpc(LocalCluster cluster, NodeProcess node) {
+  private static double batchesServedBy(NodeProcess node) {
+    return node.metric("quorumkeep_requests_total{code=\"OK\",method=\"BatchRetrieveKeys\"");
+  }
+
+  private static boolean passesOverGrpc(LocalCluster cluster, NodeProcess node, String check) {
     ManagedChannel channel = connect(cluster, node);
     try {
       return HealthGrpc.newBlockingStub(channel)
               .withDeadlineAfter(1, TimeUnit.MINUTES)
-              .check(HealthCheckRequest.newBuilder().setService("preferred").build())
+              .check(HealthCheckRequest.newBuilder().setService(check).build())
               .getStatus()
           == ServingStatus.SERVING;
     } finally {

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A batch method of the API.
@@ -87,10 +86,5 @@ record BatchFormat<Q, A>(
     FieldDescriptor field =
         ComputeResult.getDescriptor().findFieldByNumber(result.getOutcomeCase().getNumber());
     return field == null ? result.getError() : (Message) result.getField(field);
-  }
-
-  static boolean isBatchCall(MethodDescriptor<?, ?> called) {
-    return Stream.of(RETRIEVE, COMPUTE, CREATE)
-        .anyMatch(format -> format.method().getFullMethodName().equals(called.getFullMethodName()));
   }
 }

@@ -107,7 +107,7 @@ final class NodeSelector<N> {
     return pick(elsewhere, node -> true, now);
   }
 
-  /** As {@link #pick}, but avoids a leader that asks for it. A batch costs little to serve. */
+  /** As {@link #pick}, for a batch of retrievals: avoids a leader that asks for it. */
   N pickForBatch(boolean elsewhere, long now) {
     return pick(elsewhere, node -> !node.offloaded, now);
   }

@@ -109,7 +109,7 @@ final class SiteAwarePicker {
       }
       boolean elsewhere = options.getOption(OTHER_SITE);
       Subchannel node =
-          BatchFormat.isBatchCall(args.getMethodDescriptor())
+          isCheapToServe(args.getMethodDescriptor())
               ? selector.pickForBatch(elsewhere, now)
               : selector.pick(elsewhere, now);
       picked = Objects.requireNonNull(connected.get(node));
@@ -119,6 +119,11 @@ final class SiteAwarePicker {
       caller.reconnect().run();
     }
     return picked;
+  }
+
+  /** Other batches may hold signatures or large payloads, which need the CPUs of all nodes. */
+  private static boolean isCheapToServe(MethodDescriptor<?, ?> called) {
+    return called.getFullMethodName().equals(BatchFormat.RETRIEVE.method().getFullMethodName());
   }
 
   private void refresh(PickSubchannelArgs args, long now) {
