@@ -77,6 +77,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -127,6 +128,9 @@ public final class Replica implements AutoCloseable {
   private volatile Supplier<@Nullable HealthSnapshot> health = () -> null;
 
   private volatile Supplier<@Nullable NodeSetup> setup = () -> null;
+
+  /** As {@code /readyz}. A replica without servers never takes callers off the leader. */
+  private volatile BooleanSupplier isServing = () -> false;
 
   private Replica(ReplicaPorts ports, ReplicaSettings settings, ReplicaListeners listeners) {
     this.ports = ports;
@@ -220,8 +224,7 @@ public final class Replica implements AutoCloseable {
   }
 
   private MemberReports.Report report() {
-    return new MemberReports.Report(
-        readiness().problems().isEmpty(), commit.cpuWait().ofThisNode());
+    return new MemberReports.Report(isServing.getAsBoolean(), commit.cpuWait().ofThisNode());
   }
 
   private CompletableFuture<ByteString> answerPoll(PeerId member, ByteString report) {
@@ -328,6 +331,7 @@ public final class Replica implements AutoCloseable {
       Supplier<SortedMap<String, Instant>> certificates,
       Supplier<@Nullable NodeSetup> configured) {
     setup = configured;
+    isServing = () -> checks.stream().allMatch(HealthCheck::passes);
     health =
         () ->
             new HealthSnapshot(
