@@ -370,7 +370,7 @@ public final class Node implements AutoCloseable {
     metrics.watchExpiry(() -> expiring.count(context.time().now()));
     metrics.watchCheckpoints(
         new StateReader(replica.store())::checkpoint, replica.readiness().witnesses());
-    metrics.watchCpuWait(replica.commit().cpuWait()::ofThisNode);
+    metrics.watchCpuWait(replica.cpuWait()::ofThisNode);
     metrics.watchRowScrub(replica.rowScrubber()::age);
     metrics.watchSeal(replica.materials()::isSealed);
     metrics.watchIdentity("client", api::identity);

@@ -47,6 +47,7 @@ import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.server.setup.SealArea;
 import io.quorumkeep.node.state.commit.AdmissionControl;
 import io.quorumkeep.node.state.commit.BatchObserver;
+import io.quorumkeep.node.state.commit.CpuWait;
 import io.quorumkeep.node.state.commit.GroupCommit;
 import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.node.state.commit.ReadBarrier;
@@ -224,12 +225,12 @@ public final class Replica implements AutoCloseable {
   }
 
   private MemberReports.Report report() {
-    return new MemberReports.Report(isServing.getAsBoolean(), commit.cpuWait().ofThisNode());
+    return new MemberReports.Report(isServing.getAsBoolean(), cpuWait().ofThisNode());
   }
 
   private CompletableFuture<ByteString> answerPoll(PeerId member, ByteString report) {
     reports.receive(member, report);
-    commit.cpuWait().setOfOthers(reports.cpuWaitOfMost());
+    cpuWait().setOfOthers(reports.cpuWaitOfMost());
     return CompletableFuture.completedFuture(clocks.read());
   }
 
@@ -448,6 +449,10 @@ public final class Replica implements AutoCloseable {
 
   GroupCommit commit() {
     return commit;
+  }
+
+  public CpuWait cpuWait() {
+    return commit.cpuWait();
   }
 
   public RaftNode raft() {

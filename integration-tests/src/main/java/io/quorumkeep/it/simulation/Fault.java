@@ -41,6 +41,8 @@ enum Fault {
   INDEX_GAP,
   /** A node applies much later than others. */
   APPLY_LAG,
+  /** Nodes have used up their CPU quota, and their threads run only at the start of each period. */
+  CPU_THROTTLED,
   /** A write of the epoch file fails, with or without its effect; the process may end over it. */
   EPOCH_FILE_FAILS,
   /** A node starts with an epoch file that is empty, or left by an abandoned formation. */

@@ -14,6 +14,7 @@ final class FaultInjector {
           Fault.DISK_FULL,
           Fault.LEADER_CHANGE,
           Fault.LEADER_STALLS,
+          Fault.CPU_THROTTLED,
           Fault.SNAPSHOT_INSTALLED,
           Fault.CLOCK_JUMP,
           Fault.TOPIC_REFUSES);
@@ -34,6 +35,7 @@ final class FaultInjector {
   private final SeededRandom random;
   private final Scope life = new Scope();
   private long nextStallNanos;
+  private boolean hasThrottled;
 
   FaultInjector(SimEnvironment world, List<SimNode> nodes, SeededRandom random) {
     this.world = world;
@@ -112,6 +114,9 @@ final class FaultInjector {
       case LEADER_STALLS -> {
         return stallNowAndThen();
       }
+      case CPU_THROTTLED -> {
+        return throttleOnce();
+      }
       case CLOCK_JUMP -> {
         long jump = mostOff(node);
         node.setClock(random.chance(300) ? 0 : random.chance(500) ? jump : -jump);
@@ -138,6 +143,21 @@ final class FaultInjector {
     }
     nextStallNanos = now + BETWEEN_STALLS.toNanos();
     world.log().stall();
+    return true;
+  }
+
+  /** Long enough for nodes to notice, and to pace their batches while other faults strike. */
+  private boolean throttleOnce() {
+    if (hasThrottled) {
+      return false;
+    }
+    hasThrottled = true;
+    int periods = random.between(20, 50);
+    for (SimNode node : nodes) {
+      if (random.chance(800)) {
+        node.cpuQuota().throttle(world.loop().nowNanos(), periods);
+      }
+    }
     return true;
   }
 

@@ -37,6 +37,7 @@ final class SimNode {
   private final SeededRandom random;
   private final PeerId id;
   private final Scope outside = new Scope();
+  private final SimCpuQuota cpuQuota = new SimCpuQuota();
   private final SimHealer healer;
   private final SimEpochStore epochStore;
   private final long entropySeed;
@@ -73,6 +74,10 @@ final class SimNode {
 
   InMemoryKeyValueStore store() {
     return store;
+  }
+
+  SimCpuQuota cpuQuota() {
+    return cpuQuota;
   }
 
   SimHealer healer() {
@@ -271,7 +276,6 @@ final class SimNode {
         .after(random.between(MILLISECOND, 20 * MILLISECOND), stopping.life(), () -> crash(false));
   }
 
-  /** The highest feature level of the build that is installed. */
   /** The epoch file is not encrypted here, so this is a write that may fail, and a restart. */
   void restartWithNewSeal() {
     try (EpochSecrets secrets = epochStore.load()) {
@@ -286,6 +290,7 @@ final class SimNode {
     }
   }
 
+  /** The highest feature level of the build that is installed. */
   int supportedLevel() {
     return supportedLevel;
   }

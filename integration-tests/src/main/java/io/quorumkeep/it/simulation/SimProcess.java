@@ -22,7 +22,6 @@ import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.commit.AuditBacklogLimit;
-import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.machine.AuditRetention;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.query.history.ScanLimits;
@@ -54,6 +53,8 @@ import org.jspecify.annotations.Nullable;
 final class SimProcess {
   /** How far the clocks of two nodes may be apart and still agree. */
   static final Duration MAX_CLOCK_OFFSET = Duration.ofSeconds(10);
+
+  static final String BATCH_IN_SHORTAGE = "batch while short of CPU";
 
   private static final long MOST_NANOS_FOR_A_TASK = 50_000;
   private static final int MOST_ENTRIES_AT_ONCE = 8;
@@ -94,7 +95,7 @@ final class SimProcess {
               ports(),
               settings(),
               new ReplicaListeners(
-                  BatchObserver.NONE, this::roleChanged, this::wakePublisher, () -> {}));
+                  this::batchClosed, this::roleChanged, this::wakePublisher, () -> {}));
     } catch (RuntimeException e) {
       end();
       throw e;
@@ -147,7 +148,14 @@ final class SimProcess {
   }
 
   private SimSerialExecutor newThread(Scope scope) {
-    return new SimSerialExecutor(world.loop(), scope, random.split(), MOST_NANOS_FOR_A_TASK);
+    return new SimSerialExecutor(
+        world.loop(), scope, random.split(), MOST_NANOS_FOR_A_TASK, node.cpuQuota());
+  }
+
+  private void batchClosed(int commands, long waitNanos) {
+    if (commands > 1 && replica.cpuWait().isShortage()) {
+      world.journal().count(BATCH_IN_SHORTAGE);
+    }
   }
 
   private void wakePublisher() {

@@ -39,7 +39,8 @@ final class SimPublisher {
     this.node = node;
     this.world = world;
     this.commands = replica.commands();
-    SimSerialExecutor thread = new SimSerialExecutor(world.loop(), life, random.split(), 50_000);
+    SimSerialExecutor thread =
+        new SimSerialExecutor(world.loop(), life, random.split(), 50_000, node.cpuQuota());
     this.publisher =
         new AuditPublisher(
             new AuditPublisher.Source(

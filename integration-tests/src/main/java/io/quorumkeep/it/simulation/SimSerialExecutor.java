@@ -11,9 +11,12 @@ final class SimSerialExecutor implements Scheduler {
   private final Scope life;
   private final SeededRandom random;
   private final long mostNanos;
+  private final SimCpuQuota quota;
   private long lastNanos;
 
-  SimSerialExecutor(EventLoop loop, Scope life, SeededRandom random, long mostNanos) {
+  SimSerialExecutor(
+      EventLoop loop, Scope life, SeededRandom random, long mostNanos, SimCpuQuota quota) {
+    this.quota = quota;
     this.loop = loop;
     this.life = life;
     this.random = random;
@@ -33,7 +36,8 @@ final class SimSerialExecutor implements Scheduler {
 
   void after(long delayNanos, Runnable task) {
     long now = loop.nowNanos();
-    lastNanos = Math.max(lastNanos + 1, now + delayNanos + random.between(0, mostNanos));
+    lastNanos =
+        Math.max(lastNanos + 1, quota.runsAt(now + delayNanos) + random.between(0, mostNanos));
     loop.after(lastNanos - now, life, task);
   }
 }

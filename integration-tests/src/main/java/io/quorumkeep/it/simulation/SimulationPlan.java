@@ -85,8 +85,9 @@ record SimulationPlan(
   /** For a {@link DisasterSimulation}, which has its own workload and moves the calendar itself. */
   static SimulationPlan drawShort(SeededRandom random) {
     Set<Fault> faults = faults(random);
-    // It takes longer to detect than the run lasts.
+    // These take longer to detect than the run lasts.
     faults.remove(Fault.LEADER_STALLS);
+    faults.remove(Fault.CPU_THROTTLED);
     return new SimulationPlan(
         3,
         1,

@@ -153,6 +153,7 @@ class SimulationTest {
     assertThat(violations).isEmpty();
     assertThat(faults).as("every kind of fault strikes").containsOnlyKeys(Fault.values());
     assertThat(recorded).as("what the life of a key is made of").containsAll(LIFE);
+    assertThat(recorded).contains(SimProcess.BATCH_IN_SHORTAGE);
     assertReachesEveryKindOfKey(recorded);
     assertReachesEveryMethod(recorded);
   }

@@ -15,9 +15,6 @@ import java.time.Duration;
  */
 final class BatchPacer {
 
-  /** Less is ordinary on a busy machine, where pacing would only leave CPUs idle. */
-  private static final Duration MIN_CPU_WAIT = Duration.ofMillis(20);
-
   private static final int MAX_CONCURRENCY = 4;
   private static final int MIN_CONCURRENCY = 2;
 
@@ -46,9 +43,8 @@ final class BatchPacer {
 
   /** The least time between two batches; usually zero. */
   Duration interval() {
-    long wait = cpuWait.nanos();
-    boolean isPaced = concurrency >= MIN_CONCURRENCY && wait >= MIN_CPU_WAIT.toNanos();
-    return Duration.ofNanos(isPaced ? 2 * wait : 0);
+    boolean isPaced = concurrency >= MIN_CONCURRENCY && cpuWait.isShortage();
+    return Duration.ofNanos(isPaced ? 2 * cpuWait.nanos() : 0);
   }
 
   /** Whether a batch that is not full should wait. */

@@ -11,6 +11,9 @@ import java.time.Duration;
  */
 public final class CpuWait {
 
+  /** Less is ordinary on a busy machine, where pacing would only leave CPUs idle. */
+  private static final Duration SHORTAGE = Duration.ofMillis(20);
+
   /** A longer delay is a pause, such as a GC, rather than a shortage. */
   static final Duration MAX = Duration.ofMillis(50);
 
@@ -49,6 +52,11 @@ public final class CpuWait {
   /** Takes what most of the other members report. */
   public void setOfOthers(Duration wait) {
     others = new Estimate(Math.min(MAX.toNanos(), wait.toNanos()), time.nanos());
+  }
+
+  /** Whether this node, or most of the others, are short of CPU. */
+  public boolean isShortage() {
+    return nanos() >= SHORTAGE.toNanos();
   }
 
   /** The wait of this node or of the others, whichever is longer. */
