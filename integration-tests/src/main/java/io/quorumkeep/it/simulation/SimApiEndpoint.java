@@ -303,6 +303,11 @@ final class SimApiEndpoint {
       if (ErrorCatalog.of(each) == error && !(cause instanceof RequestRejectedException)) {
         return new SimResponse.Failed(isDecision ? RequestFailure.OUTCOME_UNKNOWN : each);
       }
+      if (ErrorCatalog.of(each) == error
+          && cause instanceof RequestRejectedException refused
+          && refused.metadata().containsKey("outcome")) {
+        return new SimResponse.Failed(RequestFailure.OUTCOME_UNKNOWN);
+      }
     }
     if (error == ErrorCatalog.FEATURE_NOT_ENABLED) {
       // This node has not applied the level yet. Later the same request will do.

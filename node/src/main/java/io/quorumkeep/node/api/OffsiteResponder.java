@@ -72,7 +72,7 @@ record OffsiteResponder(OffsiteWaiters waiters) {
       throw RequestRejectedException.of(
               ErrorCatalog.NOT_YET_OFF_SITE,
               "the key was created, but cannot be used until it is off-site")
-          .with("outcome", "UNKNOWN");
+          .withUnknownOutcome();
     }
   }
 

@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -143,6 +144,7 @@ public final class OperationDispatcher {
               .thenCompose(holds -> answerHere(route, local, caller, request))
               .whenComplete((done, failure) -> route.schema().wipe(request));
     }
+    AtomicBoolean isAccepted = new AtomicBoolean();
     CompletableFuture<A> answer;
     try {
       PendingCall<Q, A> asking = asking(route, caller, request);
@@ -160,6 +162,7 @@ public final class OperationDispatcher {
                     if (rejection != null) {
                       throw RequestRejectedException.of(rejection);
                     }
+                    isAccepted.set(true);
                     long remaining = Math.max(0, asking.deadline() - submitter.nanos());
                     CompletableFuture<A> response =
                         offsite.answer(
@@ -173,6 +176,12 @@ public final class OperationDispatcher {
     }
     return answer
         .exceptionallyCompose(failure -> explainSeal(route, caller, request, failure))
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedFuture(
+                    isAccepted.get() && route.schema().isRemembered()
+                        ? afterEffect(failure)
+                        : failure))
         .whenComplete((done, failure) -> route.schema().wipe(request));
   }
 
@@ -206,6 +215,22 @@ public final class OperationDispatcher {
         .thenCompose(
             recorded ->
                 CompletableFuture.failedFuture(RequestRejectedException.of(UseChecks.SEALED)));
+  }
+
+  /**
+   * The log has accepted the request, and may have consumed a proposal for it. If this node lacks
+   * the secret for the response, the caller must retry with the same request ID.
+   */
+  private static Throwable afterEffect(Throwable failure) {
+    Throwable cause = CompletionExceptions.unwrap(failure);
+    if (cause instanceof RequestFailedException failed) {
+      cause = RequestRejectedException.of(ErrorCatalog.of(failed.failure()));
+    }
+    return cause instanceof RequestRejectedException refused
+            && (refused.error() == ErrorCatalog.SEALED
+                || refused.error() == ErrorCatalog.MATERIAL_UNREADABLE)
+        ? refused.withUnknownOutcome()
+        : failure;
   }
 
   /** Only the log can tell whether a login other than a certificate still holds. */

@@ -277,7 +277,8 @@ public enum ErrorCatalog {
       "The node does not have the current secret that protects key material, so it can neither read"
           + " nor create keys. Or the whole cluster was sealed by command, and the"
           + " ErrorInfo metadata"
-          + " says sealed_by=command.",
+          + " says sealed_by=command."
+          + " With outcome=UNKNOWN, the request may have taken effect: keep its request_id.",
       "Retry, on another node if possible. Operators: check `quorumkeep cluster seal-status`,"
           + " /readyz and the node's log."),
   CLUSTER_NOT_FORMED(

@@ -78,6 +78,11 @@ public final class RequestRejectedException extends RuntimeException {
     return this;
   }
 
+  /** Says that the request may have taken effect all the same. */
+  public RequestRejectedException withUnknownOutcome() {
+    return with("outcome", "UNKNOWN");
+  }
+
   public ErrorCatalog error() {
     return error;
   }

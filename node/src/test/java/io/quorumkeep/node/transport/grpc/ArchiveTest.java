@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.FieldMask;
+import com.google.rpc.ErrorInfo;
 import io.grpc.Status;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.crypto.bc.RecoveryFixture;
@@ -117,6 +118,38 @@ class ArchiveTest {
                 .getKey()
                 .getState())
         .isEqualTo(KeyState.KEY_STATE_COMPROMISED);
+  }
+
+  @Test
+  void givenASealedNode_whenAnExportConsumesItsProposal_thenTheErrorIsNotDefinite() {
+    try (ApiFixture own = ApiFixture.start()) {
+      own.node().recipients(SingleNode.RECOVERY);
+      var ownArchive = ArchiveServiceGrpc.newBlockingStub(own.admin());
+      String version =
+          KeyServiceGrpc.newBlockingStub(own.admin())
+                  .createKey(creation("sealed", false).build())
+                  .getKey()
+                  .getName()
+              + "/versions/1";
+      var unused =
+          ownArchive.archiveKeyVersion(
+              ArchiveKeyVersionRequest.newBuilder().setName(version).build());
+      GetImageRequest export =
+          GetImageRequest.newBuilder()
+              .setName(version)
+              .setProposal(
+                  new DualControlFixture(own)
+                      .approved(GuardedOperation.GUARDED_OPERATION_EXPORT_ARCHIVE, version))
+              .build();
+      own.node().seal();
+
+      ApiFixture.Refusal refusal = refusal(() -> ownArchive.getImage(export));
+
+      assertThat(refusal.reason()).isEqualTo("SEALED");
+      assertThat(refusal.detail(ErrorInfo.class).getMetadataMap())
+          .containsEntry("outcome", "UNKNOWN");
+      assertThat(refusal(() -> ownArchive.getImage(export)).reason()).isEqualTo("PROPOSAL_CLOSED");
+    }
   }
 
   @Test
