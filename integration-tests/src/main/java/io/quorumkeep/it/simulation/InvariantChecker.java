@@ -62,6 +62,10 @@ final class InvariantChecker {
   private final Map<String, Long> sealed = new HashMap<>();
 
   private long acknowledged;
+
+  /** The record that last lifted a seal. A request that waited through the seal may then finish. */
+  private long lastLift;
+
   private int answers;
   private int releases;
 
@@ -167,6 +171,9 @@ final class InvariantChecker {
       checkCount(record, request);
       referenceModel.follow(record, request);
       epochs.follow(record);
+      if (record.operation().equals("LIFT_SEAL")) {
+        lastLift = record.sequence();
+      }
     }
   }
 
@@ -425,7 +432,7 @@ final class InvariantChecker {
     }
     checkRepeated(attempt, answer);
     if (answer.material() != null) {
-      if (record.sequence() < sealed.getOrDefault(node.id().value(), 0L)) {
+      if (Math.max(record.sequence(), lastLift) < sealed.getOrDefault(node.id().value(), 0L)) {
         journal.violated("S10", node + " had confirmed that it is sealed, and answers " + answer);
       }
       checkRelease(attempt, answer, record, upTo);
