@@ -121,6 +121,7 @@ class MembersIT {
                     .hasOnlyElementsOfType(RetrievalResult.Released.class);
               }
               assertThat(batchesServedBy(leader)).isEqualTo(before);
+              assertThat(cluster.nodes()).anyMatch(node -> batchesServedBy(node) > 0);
             });
   }
 
