@@ -38,7 +38,8 @@ class ScanTest(unittest.TestCase):
 
     def scan(self, data, *options, status=0):
         self.file.write_bytes(data)
-        with redirect_stdout(io.StringIO()) as output, redirect_stderr(output):
+        # Standard error also has progress lines, which depend on the speed of the machine.
+        with redirect_stdout(io.StringIO()) as output, redirect_stderr(io.StringIO()) as self.errors:
             self.assertEqual(scan(parse_arguments(["--file", str(self.file), *options])), status)
         return output.getvalue()
 
@@ -71,7 +72,8 @@ class ScanTest(unittest.TestCase):
             self.assertEqual(self.scan(data), expected)
 
     def test_incomplete_last_record_is_reported(self):
-        self.assertIn("the last record is incomplete", self.scan(TRAIL[:-100]))
+        self.scan(TRAIL[:-100])
+        self.assertIn("the last record is incomplete", self.errors.getvalue())
 
     def test_bad_input_is_rejected(self):
         for data, message in (
