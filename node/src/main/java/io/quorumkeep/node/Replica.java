@@ -151,7 +151,8 @@ public final class Replica implements AutoCloseable {
     this.commit = newCommit(incarnation, listeners.batches());
     RowDigestTracker digest = new RowDigestTracker(store, thread(ThreadRole.ROW_SCRUB));
     this.rowScrubber = new RowScrubber(digest, thread(ThreadRole.ROW_SCRUB), time, ports.halt());
-    this.comparator = ReplicaServiceFactory.newComparator(ports, settings, listeners.applied());
+    this.comparator =
+        ReplicaServiceFactory.newComparator(ports, settings, commit.cpuWait(), listeners.applied());
     BatchOwner owner = new BatchOwner(node, incarnation, comparator.guard(commit));
     this.stateMachine =
         new ClusterStateMachine(

@@ -35,6 +35,7 @@ import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.state.commit.AdmissionControl;
 import io.quorumkeep.node.state.commit.BatchObserver;
+import io.quorumkeep.node.state.commit.CpuWait;
 import io.quorumkeep.node.state.commit.GroupCommit;
 import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.node.state.commit.confirm.Confirmations;
@@ -63,13 +64,14 @@ public record ReplicaServiceFactory(
 
   /** It shares the thread of the group commit, which saves a handoff for each batch. */
   public static ReplicaComparator newComparator(
-      ReplicaPorts ports, ReplicaSettings settings, Runnable onConfirmed) {
+      ReplicaPorts ports, ReplicaSettings settings, CpuWait cpuWait, Runnable onConfirmed) {
     return new ReplicaComparator(
         new ReplicaComparator.Dependencies(
             ports.threads().of(ThreadRole.GROUP_COMMIT),
             ports.threads().of(ThreadRole.RESPONDER),
             ports.time(),
             settings.batches().requestTimeout(),
+            cpuWait::messageDelay,
             Set.of(GroupCommit.forwardingMethod(), ClockSkewMonitor.METHOD),
             ports.halt(),
             onConfirmed));

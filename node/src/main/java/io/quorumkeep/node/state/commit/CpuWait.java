@@ -12,7 +12,7 @@ import java.time.Duration;
 public final class CpuWait {
 
   /** Less is ordinary on a busy machine, where pacing would only leave CPUs idle. */
-  private static final Duration SHORTAGE = Duration.ofMillis(20);
+  static final Duration SHORTAGE = Duration.ofMillis(20);
 
   /** A longer delay is a pause, such as a GC, rather than a shortage. */
   static final Duration MAX = Duration.ofMillis(50);
@@ -57,6 +57,12 @@ public final class CpuWait {
   /** Whether this node, or most of the others, are short of CPU. */
   public boolean isShortage() {
     return nanos() >= SHORTAGE.toNanos();
+  }
+
+  /** How much later than usual a message may be handled. Zero unless there is a shortage. */
+  public Duration messageDelay() {
+    // The sender and the receiver each wait for a CPU.
+    return Duration.ofNanos(isShortage() ? 2 * nanos() : 0);
   }
 
   /** The wait of this node or of the others, whichever is longer. */

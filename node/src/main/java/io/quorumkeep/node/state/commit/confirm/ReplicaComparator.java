@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +74,8 @@ public final class ReplicaComparator implements Confirmations {
    *
    * @param responder completes the futures of {@link #await}
    * @param timeout how long a result is held at most
+   * @param messageDelay how late responses are while nodes are short of CPU. Asking again any
+   *     sooner would make the shortage worse
    * @param carriers the peer methods whose messages also carry fingerprints
    * @param onConfirmed runs whenever {@link #confirmed} advances; must not block
    */
@@ -81,6 +84,7 @@ public final class ReplicaComparator implements Confirmations {
       Executor responder,
       TimeSource time,
       Duration timeout,
+      Supplier<Duration> messageDelay,
       Set<String> carriers,
       HaltPolicy halt,
       Runnable onConfirmed) {}
@@ -237,7 +241,7 @@ public final class ReplicaComparator implements Confirmations {
     hedgeScheduled = true;
     long index = held.newestIndex();
     scheduler.after(
-        HEDGE_DELAY,
+        HEDGE_DELAY.plus(roundTripDelay()),
         () -> {
           hedgeScheduled = false;
           askAllUnlessConfirmed(index);
@@ -254,13 +258,17 @@ public final class ReplicaComparator implements Confirmations {
     retryScheduled = true;
     long index = history.latest().index();
     scheduler.after(
-        RETRY_INTERVAL,
+        RETRY_INTERVAL.plus(roundTripDelay()),
         () -> {
           retryScheduled = false;
           held.failExpired(deps.time().nanos());
           askAllUnlessConfirmed(index);
           proceed();
         });
+  }
+
+  private Duration roundTripDelay() {
+    return deps.messageDelay().get().multipliedBy(2);
   }
 
   private void askAllUnlessConfirmed(long index) {

@@ -38,6 +38,8 @@ final class ComparingCluster {
   /** The calls that did nothing but compare. */
   int extraCalls;
 
+  Duration messageDelay = Duration.ZERO;
+
   private final ManualScheduler scheduler = new ManualScheduler();
   private final List<Peer> peers = new ArrayList<>();
   private final Map<PeerId, Member> members = new LinkedHashMap<>();
@@ -94,6 +96,7 @@ final class ComparingCluster {
                   scheduler,
                   scheduler,
                   TIMEOUT,
+                  () -> messageDelay,
                   Set.of(ECHO),
                   (reason, cause) -> faults.add(((ReplicaFaultException) cause).kind()),
                   () -> {}));

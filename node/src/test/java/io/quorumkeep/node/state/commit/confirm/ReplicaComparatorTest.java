@@ -62,6 +62,38 @@ class ReplicaComparatorTest {
   }
 
   @Test
+  void givenACpuShortage_whenAVoterIsLate_thenTheOthersAreAskedOnlyAfterARoundTrip() {
+    cluster.commit(leader);
+    cluster.runFor(SECOND);
+    cluster.messageDelay = Duration.ofMillis(40);
+    follower.paused = true;
+
+    cluster.commit(leader);
+    cluster.runFor(Duration.ofMillis(80));
+    assertThat(leader.released).containsExactly(1L);
+
+    cluster.runFor(ReplicaComparator.HEDGE_DELAY);
+    assertThat(leader.released).containsExactly(1L, 2L);
+  }
+
+  @Test
+  void givenACpuShortage_whenTheNextMessageConfirmsAnEntry_thenNobodyHasAskedAboutIt() {
+    cluster.commit(leader);
+    cluster.runFor(SECOND);
+    cluster.messageDelay = Duration.ofMillis(40);
+    cluster.extraCalls = 0;
+
+    List.of(leader, follower, third).forEach(Member::apply);
+    cluster.runFor(Duration.ofMillis(150));
+    follower.echo(leader, "batch");
+    third.echo(leader, "batch");
+    cluster.runFor(SECOND);
+
+    assertThat(follower.comparator.confirmed().index()).isEqualTo(2);
+    assertThat(cluster.extraCalls).isZero();
+  }
+
+  @Test
   void givenDivergedLeader_whenBothServe_thenOnlyTheFollowerReleases() {
     leader.state = 1;
 
