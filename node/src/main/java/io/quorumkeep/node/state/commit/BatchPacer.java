@@ -4,6 +4,7 @@ package io.quorumkeep.node.state.commit;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import java.time.Duration;
+import java.util.function.IntSupplier;
 
 /**
  * Makes log entries fewer and fuller while nodes are short of CPU. Confined to one thread.
@@ -12,8 +13,18 @@ import java.time.Duration;
  * interval of twice the {@link CpuWait}, which a round trip suffers anyway. That saves CPU time,
  * the wait shrinks, and so does the interval. A lone caller gains nothing from it, and is not
  * paced.
+ *
+ * <p>The leader exchanges messages with each follower for each entry. So with more than two
+ * followers, it multiplies the wait by their number instead, and begins at a shorter wait.
  */
 final class BatchPacer {
+  private static final int MIN_FACTOR = 2;
+  private static final int MAX_FACTOR = 5;
+  private static final Duration MIN_INTERVAL = CpuWait.SHORTAGE.multipliedBy(MIN_FACTOR);
+  private static final Duration MAX_INTERVAL = CpuWait.MAX.multipliedBy(MIN_FACTOR);
+
+  /** Only a leader that is short of CPU itself gains enough from more than the usual maximum. */
+  private static final Duration MAX_INTERVAL_OF_LEADER = MAX_INTERVAL.multipliedBy(2);
 
   private static final int MAX_CONCURRENCY = 4;
   private static final int MIN_CONCURRENCY = 2;
@@ -21,6 +32,7 @@ final class BatchPacer {
   private final CpuWait cpuWait;
   private final Scheduler scheduler;
   private final TimeSource time;
+  private final IntSupplier followers;
   private final Runnable goOn;
 
   /** Rises with each batch that several calls share, and falls faster with each other one. */
@@ -32,19 +44,38 @@ final class BatchPacer {
   /**
    * Begins without a load.
    *
+   * @param followers how many members this node replicates to; 0 unless it leads
    * @param goOn asks again, when the interval has passed
    */
-  BatchPacer(CpuWait cpuWait, Scheduler scheduler, TimeSource time, Runnable goOn) {
+  BatchPacer(
+      CpuWait cpuWait, Scheduler scheduler, TimeSource time, IntSupplier followers, Runnable goOn) {
     this.cpuWait = cpuWait;
     this.scheduler = scheduler;
     this.time = time;
+    this.followers = followers;
     this.goOn = goOn;
   }
 
   /** The least time between two batches; usually zero. */
   Duration interval() {
-    boolean isPaced = concurrency >= MIN_CONCURRENCY && cpuWait.isShortage();
-    return Duration.ofNanos(isPaced ? 2 * cpuWait.nanos() : 0);
+    if (concurrency < MIN_CONCURRENCY || MAX_FACTOR * cpuWait.nanos() < MIN_INTERVAL.toNanos()) {
+      return Duration.ZERO;
+    }
+    int factor = factor();
+    long nanos =
+        Math.max(
+            Math.min(factor * cpuWait.nanos(), MAX_INTERVAL.toNanos()),
+            Math.min(factor * cpuWait.ofThisNode().toNanos(), MAX_INTERVAL_OF_LEADER.toNanos()));
+    return Duration.ofNanos(nanos < MIN_INTERVAL.toNanos() ? 0 : nanos);
+  }
+
+  /** How many requests of other nodes make an entry full, so that it need not wait. */
+  int fullEntry(int fullBatch) {
+    return fullBatch * factor() / MIN_FACTOR;
+  }
+
+  private int factor() {
+    return Math.max(MIN_FACTOR, Math.min(MAX_FACTOR, followers.getAsInt()));
   }
 
   /** Whether a batch that is not full should wait. */

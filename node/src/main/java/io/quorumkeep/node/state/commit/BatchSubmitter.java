@@ -88,7 +88,7 @@ final class BatchSubmitter {
     this.others = others;
     this.goOn = goOn;
     this.linger = new BatchLinger(scheduler, time, goOn);
-    this.pacer = new BatchPacer(cpuWait, scheduler, time, goOn);
+    this.pacer = new BatchPacer(cpuWait, scheduler, time, this::followers, goOn);
   }
 
   void start(ReplicatedLog log, PeerChannel channel, LogClock clock) {
@@ -124,10 +124,15 @@ final class BatchSubmitter {
     }
   }
 
+  private int followers() {
+    RaftStatus status = deps == null ? null : deps.log().status();
+    return status != null && status.isLeader() ? status.members().size() - 1 : 0;
+  }
+
   private boolean isPaced() {
     return !own.fillsBatch()
-        && others.waitingRequests() < settings.maxCommands()
-        && pacer.isTooEarly();
+        && pacer.isTooEarly()
+        && others.waitingRequests() < pacer.fullEntry(settings.maxCommands());
   }
 
   /** How many nodes have requests here. Each other node sends one batch at a time. */

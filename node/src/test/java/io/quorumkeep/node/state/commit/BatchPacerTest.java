@@ -4,11 +4,14 @@ package io.quorumkeep.node.state.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.batch.CommandOutcome;
+import io.quorumkeep.raft.Peer;
+import io.quorumkeep.raft.PeerId;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A round takes a millisecond, and paced entries leave at an interval of 40. */
@@ -44,6 +47,13 @@ class BatchPacerTest {
             .thenRun(() -> node.scheduler.after(PAUSE, () -> forward(follower)));
   }
 
+  private void leadCluster(int members) {
+    node.log.members =
+        IntStream.rangeClosed(1, members)
+            .mapToObj(n -> new Peer(new PeerId("n" + n), "localhost:1", "localhost:2", n <= 3))
+            .toList();
+  }
+
   private int entriesInASecond(Duration cpuWait) {
     node.commit.cpuWait().setOfOthers(cpuWait);
     node.runFor(Duration.ofMillis(200));
@@ -70,8 +80,35 @@ class BatchPacerTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"3, 20, 25", "6, 8, 25", "6, 20, 10", "6, 50, 10", "12, 10, 20"})
+  void givenMoreMembers_whenFollowersAreShortOfCpu_thenTheLeaderMakesFewerEntries(
+      int members, int waitMillis, int entries) {
+    leadCluster(members);
+    List.of("n2", "n3").forEach(this::forward);
+
+    assertThat(entriesInASecond(Duration.ofMillis(waitMillis))).isEqualTo(entries);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 100", "5, 200"})
+  void givenALeaderThatIsShortOfCpuItself_whenItHasMoreFollowers_thenItsIntervalIsLonger(
+      int followers, int intervalMillis) {
+    CpuWait wait = new CpuWait(node.scheduler);
+    BatchPacer pacer =
+        new BatchPacer(wait, node.scheduler, node.scheduler, () -> followers, () -> {});
+
+    for (int i = 0; i < 100; i++) {
+      wait.timerFired(node.scheduler.nanos() - CpuWait.MAX.toNanos());
+      pacer.left(2);
+    }
+
+    assertThat(pacer.interval()).isCloseTo(Duration.ofMillis(intervalMillis), Duration.ofMillis(1));
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {1, 64})
   void givenALoneCaller_whenCpuIsShort_thenItNeverWaits(int requestsPerCall) {
+    leadCluster(6);
     call(requestsPerCall);
 
     assertThat(entriesInASecond(CPU_WAIT)).isGreaterThan(650);

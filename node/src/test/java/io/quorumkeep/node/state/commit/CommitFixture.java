@@ -14,6 +14,7 @@ import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.runtime.time.ManualScheduler;
 import io.quorumkeep.node.state.codec.LogCodec;
 import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftStatus;
@@ -153,6 +154,7 @@ public final class CommitFixture {
     public @Nullable PeerId leader = SELF;
     long term = 1;
     int announcements;
+    List<Peer> members = List.of();
 
     /** Whether an entry is applied a millisecond after it was proposed; else it waits forever. */
     boolean applies = true;
@@ -217,7 +219,7 @@ public final class CommitFixture {
 
     @Override
     public RaftStatus status() {
-      return new RaftStatus(SELF, leader, term, 0, 0, List.of());
+      return new RaftStatus(SELF, leader, term, 0, 0, members);
     }
   }
 }
