@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
       "Starts a cluster of three voters, and one of three voters and three listeners. Warms both",
       "up, gives each node the same CPU quota, and saturates them in turns. Prints the rates and",
       "their ratios. Fails unless each response has one audit record. Needs root, for cgroups.",
-      "On two cores it takes about 20 minutes."
+      "On two cores it takes about 25 minutes."
     })
 public final class ScalingBench implements Callable<Integer> {
   private static final int VOTERS = 3;
@@ -51,10 +51,10 @@ public final class ScalingBench implements Callable<Integer> {
   @Option(
       names = "--rounds",
       description = "Turns of each cluster and workload. Default: ${DEFAULT-VALUE}.")
-  private int rounds = 3;
+  private int rounds = 5;
 
   @Option(names = "--seconds", description = "Length of a turn. Default: ${DEFAULT-VALUE}.")
-  private double seconds = 8;
+  private double seconds = 6;
 
   @Option(
       names = "--warmup",
@@ -126,7 +126,6 @@ public final class ScalingBench implements Callable<Integer> {
 
   private void compare(ScalingWorkload workload, ScalingCluster small, ScalingCluster large)
       throws IOException, InterruptedException {
-
     ClusterTarget.Nodes to =
         isRoundRobin || !workload.followsPreference()
             ? ClusterTarget.Nodes.ALL

@@ -118,7 +118,6 @@ final class ScalingCluster implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-
     pools.forEach(HttpConnectionPool::close);
     cluster.close();
     for (CpuQuota quota : quotas) {

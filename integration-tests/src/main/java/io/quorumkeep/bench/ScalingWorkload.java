@@ -12,7 +12,7 @@ enum ScalingWorkload {
   /** One gRPC call for each retrieval. */
   RETRIEVE(1_024),
   /** Retrievals through the Java client, with a thread for each caller. */
-  LIBRARY(256);
+  LIBRARY(512);
 
   private final int callersPerNode;
 
@@ -28,9 +28,9 @@ enum ScalingWorkload {
     return this == LIBRARY ? CallMode.LIBRARY : CallMode.UNARY;
   }
 
-  /** A signature costs far more than its replication, and the Java client balances by itself. */
+  /** The Java client balances by itself. */
   boolean followsPreference() {
-    return this == VAULT || this == RETRIEVE;
+    return this != LIBRARY;
   }
 
   String label() {
