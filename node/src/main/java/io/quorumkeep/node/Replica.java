@@ -226,12 +226,14 @@ public final class Replica implements AutoCloseable {
   }
 
   private MemberReports.Report report() {
-    return new MemberReports.Report(isServing.getAsBoolean(), cpuWait().ofThisNode());
+    return new MemberReports.Report(
+        isServing.getAsBoolean(), cpuWait().ofThisNode(), commit.entryInterval().ofThisNode());
   }
 
   private CompletableFuture<ByteString> answerPoll(PeerId member, ByteString report) {
     reports.receive(member, report);
     cpuWait().setOfOthers(reports.cpuWaitOfMost());
+    commit.entryInterval().setOfLeader(reports.entryInterval());
     return CompletableFuture.completedFuture(clocks.read());
   }
 

@@ -22,14 +22,18 @@ public final class MemberReports {
 
   static final Duration EXPIRY = Duration.ofSeconds(5);
 
-  private static final int BYTES = 1 + Long.BYTES;
+  private static final int BYTES = 1 + 2 * Long.BYTES;
 
   private final Supplier<Report> own;
   private final TimeSource time;
   private final Map<PeerId, Received> received = new ConcurrentHashMap<>();
 
-  /** Whether a member can serve requests, and how long its threads wait for a CPU. */
-  public record Report(boolean isReady, Duration cpuWait) {}
+  /**
+   * Whether a member can serve requests, and how long its threads wait for a CPU.
+   *
+   * @param entryInterval at which it paces log entries; zero unless it leads
+   */
+  public record Report(boolean isReady, Duration cpuWait, Duration entryInterval) {}
 
   private record Received(Report report, long atNanos) {}
 
@@ -47,7 +51,8 @@ public final class MemberReports {
   public void receive(PeerId member, ByteString body) {
     if (body.size() >= BYTES) {
       ByteBuffer in = body.asReadOnlyByteBuffer();
-      Report report = new Report(in.get() != 0, Duration.ofNanos(in.getLong()));
+      Report report =
+          new Report(in.get() != 0, Duration.ofNanos(in.getLong()), Duration.ofNanos(in.getLong()));
       received.put(member, new Received(report, time.nanos()));
     }
   }
@@ -56,6 +61,14 @@ public final class MemberReports {
   public Duration cpuWaitOfMost() {
     List<Duration> waits = ofReadyMembers().stream().map(Report::cpuWait).sorted().toList();
     return waits.size() < 2 ? Duration.ZERO : waits.get((waits.size() - 1) / 2);
+  }
+
+  /** The interval at which another member paces log entries, or zero. */
+  public Duration entryInterval() {
+    return ofReadyMembers().stream()
+        .map(Report::entryInterval)
+        .max(Duration::compareTo)
+        .orElse(Duration.ZERO);
   }
 
   /**
@@ -80,6 +93,7 @@ public final class MemberReports {
         ByteBuffer.allocate(BYTES)
             .put((byte) (report.isReady() ? 1 : 0))
             .putLong(report.cpuWait().toNanos())
+            .putLong(report.entryInterval().toNanos())
             .flip());
   }
 }

@@ -23,9 +23,6 @@ final class BatchPacer {
   private static final Duration MIN_INTERVAL = CpuWait.SHORTAGE.multipliedBy(MIN_FACTOR);
   private static final Duration MAX_INTERVAL = CpuWait.MAX.multipliedBy(MIN_FACTOR);
 
-  /** Only a leader that is short of CPU itself gains enough from more than the usual maximum. */
-  private static final Duration MAX_INTERVAL_OF_LEADER = MAX_INTERVAL.multipliedBy(2);
-
   private static final int MAX_CONCURRENCY = 4;
   private static final int MIN_CONCURRENCY = 2;
 
@@ -65,7 +62,7 @@ final class BatchPacer {
     long nanos =
         Math.max(
             Math.min(factor * cpuWait.nanos(), MAX_INTERVAL.toNanos()),
-            Math.min(factor * cpuWait.ofThisNode().toNanos(), MAX_INTERVAL_OF_LEADER.toNanos()));
+            Math.min(factor * cpuWait.ofThisNode().toNanos(), EntryInterval.MAX.toNanos()));
     return Duration.ofNanos(nanos < MIN_INTERVAL.toNanos() ? 0 : nanos);
   }
 

@@ -11,7 +11,8 @@ import java.util.function.LongSupplier;
  * that responses take. Unlike the time in the log, that does not depend on the network.
  *
  * <p>A node that waits for a CPU adds that wait to its time budget: smaller batches would need more
- * entries, and make the shortage worse.
+ * entries, and make the shortage worse. The same holds for half of the leader's {@link
+ * EntryInterval}.
  */
 final class BatchSizeLimit {
   /** How long the responses of one batch should take. Applying it takes a few times as long. */
@@ -33,13 +34,13 @@ final class BatchSizeLimit {
 
   private final int max;
   private final BooleanSupplier throttled;
-  private final LongSupplier cpuWaitNanos;
+  private final LongSupplier extraNanos;
 
   /** A node starts cold. */
   private volatile double nanosPerRequest = (double) LONGEST.toNanos() / THROTTLED_REQUESTS;
 
-  BatchSizeLimit(int max, BooleanSupplier throttled, LongSupplier cpuWaitNanos) {
-    this.cpuWaitNanos = cpuWaitNanos;
+  BatchSizeLimit(int max, BooleanSupplier throttled, LongSupplier extraNanos) {
+    this.extraNanos = extraNanos;
     this.throttled = throttled;
     this.max = max;
   }
@@ -72,6 +73,6 @@ final class BatchSizeLimit {
   }
 
   private double answeredIn(Duration budget) {
-    return (budget.toNanos() + cpuWaitNanos.getAsLong()) / nanosPerRequest;
+    return (budget.toNanos() + extraNanos.getAsLong()) / nanosPerRequest;
   }
 }

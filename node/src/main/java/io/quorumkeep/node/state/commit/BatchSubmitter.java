@@ -41,6 +41,7 @@ final class BatchSubmitter {
   private final Runnable goOn;
   private final BatchLinger linger;
   private final BatchPacer pacer;
+  private final EntryInterval entryInterval;
   private final Set<InFlight> underWay = new LinkedHashSet<>();
   private @Nullable Dependencies deps;
   private boolean ownFirst;
@@ -80,12 +81,14 @@ final class BatchSubmitter {
       LocalBatchQueue own,
       ForwardedBatchQueue others,
       CpuWait cpuWait,
+      EntryInterval entryInterval,
       Runnable goOn) {
     this.settings = settings;
     this.scheduler = scheduler;
     this.time = time;
     this.own = own;
     this.others = others;
+    this.entryInterval = entryInterval;
     this.goOn = goOn;
     this.linger = new BatchLinger(scheduler, time, goOn);
     this.pacer = new BatchPacer(cpuWait, scheduler, time, this::followers, goOn);
@@ -165,6 +168,7 @@ final class BatchSubmitter {
   }
 
   private boolean appendEntry(ReplicatedLog log, RaftStatus status, Instant now) {
+    entryInterval.setOfThisNode(pacer.interval());
     InFlight entry = new InFlight(status.self(), status.term());
     return depart(
         entry,

@@ -17,41 +17,32 @@ public final class CpuWait {
   /** A longer delay is a pause, such as a GC, rather than a shortage. */
   static final Duration MAX = Duration.ofMillis(50);
 
-  /** An idle node takes no samples, and a silent member sends no reports. */
-  static final Duration EXPIRY = Duration.ofSeconds(3);
-
   private static final int SMOOTHING = 8;
 
   private final TimeSource time;
-  private volatile Estimate own = new Estimate(0, 0);
-  private volatile Estimate others = new Estimate(0, 0);
-
-  private record Estimate(long nanos, long madeAtNanos) {
-
-    long at(long nowNanos) {
-      return nowNanos - madeAtNanos < EXPIRY.toNanos() ? nanos : 0;
-    }
-  }
+  private final RecentEstimate own;
+  private final RecentEstimate others;
 
   CpuWait(TimeSource time) {
     this.time = time;
+    this.own = new RecentEstimate(time);
+    this.others = new RecentEstimate(time);
   }
 
   /** Takes a sample: a timer that was due at this time fires now. */
   void timerFired(long dueNanos) {
-    long now = time.nanos();
-    long late = Math.max(0, Math.min(MAX.toNanos(), now - dueNanos));
-    long known = own.at(now);
-    own = new Estimate(known + (late - known) / SMOOTHING, now);
+    long late = Math.max(0, Math.min(MAX.toNanos(), time.nanos() - dueNanos));
+    long known = own.nanos();
+    own.set(known + (late - known) / SMOOTHING);
   }
 
   public Duration ofThisNode() {
-    return Duration.ofNanos(own.at(time.nanos()));
+    return Duration.ofNanos(own.nanos());
   }
 
   /** Takes what most of the other members report. */
   public void setOfOthers(Duration wait) {
-    others = new Estimate(Math.min(MAX.toNanos(), wait.toNanos()), time.nanos());
+    others.set(Math.min(MAX.toNanos(), wait.toNanos()));
   }
 
   /** Whether this node, or most of the others, are short of CPU. */
@@ -67,7 +58,6 @@ public final class CpuWait {
 
   /** The wait of this node or of the others, whichever is longer. */
   long nanos() {
-    long now = time.nanos();
-    return Math.max(own.at(now), others.at(now));
+    return Math.max(own.nanos(), others.nanos());
   }
 }

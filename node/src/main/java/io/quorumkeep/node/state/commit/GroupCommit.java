@@ -66,6 +66,7 @@ public final class GroupCommit implements BatchListener {
 
   private final ApplyBackpressure backpressure;
   private final CpuWait cpuWait;
+  private final EntryInterval entryInterval;
   private final BatchSizeLimit sizeLimit;
   private final LocalBatchQueue own;
   private final ForwardedBatchQueue others;
@@ -110,11 +111,17 @@ public final class GroupCommit implements BatchListener {
     this.self = new FairQuota(MAX_OF_SELF, settings.maxPendingBytes());
     this.backpressure = new ApplyBackpressure(time);
     this.cpuWait = new CpuWait(time);
+    this.entryInterval = new EntryInterval(time);
     this.sizeLimit =
-        new BatchSizeLimit(settings.maxCommands(), backpressure::isActive, cpuWait::nanos);
+        new BatchSizeLimit(
+            settings.maxCommands(),
+            backpressure::isActive,
+            () -> Math.max(cpuWait.nanos(), entryInterval.nanosOfLeader() / 2));
     this.own = new LocalBatchQueue(node, incarnation, sizeLimit, observer, this::fail);
     this.others = new ForwardedBatchQueue(settings);
-    this.submitter = new BatchSubmitter(settings, scheduler, time, own, others, cpuWait, this::run);
+    this.submitter =
+        new BatchSubmitter(
+            settings, scheduler, time, own, others, cpuWait, entryInterval, this::run);
   }
 
   /**
@@ -148,6 +155,10 @@ public final class GroupCommit implements BatchListener {
 
   public CpuWait cpuWait() {
     return cpuWait;
+  }
+
+  public EntryInterval entryInterval() {
+    return entryInterval;
   }
 
   /** Requests of callers that wait for their outcome. */

@@ -18,9 +18,12 @@ class MemberReportsTest {
 
   private final ManualScheduler time = new ManualScheduler();
   private final MemberReports reports =
-      new MemberReports(() -> new Report(true, Duration.ZERO), time);
+      new MemberReports(() -> new Report(true, Duration.ZERO, Duration.ZERO), time);
 
-  /** Each word is a member: its CPU wait in milliseconds, "sealed", or "old" for an older build. */
+  /**
+   * Each word is a member: its CPU wait in milliseconds, "sealed", "pacing", or "old" for an older
+   * build.
+   */
   private void hear(String members) {
     String[] words = members.split(" ", -1);
     for (int i = 0; i < words.length; i++) {
@@ -40,9 +43,11 @@ class MemberReportsTest {
   }
 
   private static Report report(String word) {
-    return word.equals("sealed")
-        ? new Report(false, Duration.ofMillis(50))
-        : new Report(true, Duration.ofMillis(Long.parseLong(word)));
+    return switch (word) {
+      case "sealed" -> new Report(false, Duration.ofMillis(50), Duration.ZERO);
+      case "pacing" -> new Report(true, Duration.ofMillis(20), Duration.ofMillis(100));
+      default -> new Report(true, Duration.ofMillis(Long.parseLong(word)), Duration.ZERO);
+    };
   }
 
   @ParameterizedTest
@@ -78,5 +83,15 @@ class MemberReportsTest {
 
     assertThat(reports.whyOffloaded(true, Offload.BATCH_CALLS)).isEmpty();
     assertThat(reports.cpuWaitOfMost()).isZero();
+  }
+
+  @Test
+  void givenAPacingLeader_whenItFallsSilent_thenItsIntervalIsForgotten() {
+    hear("0 pacing old 30");
+    assertThat(reports.entryInterval()).isEqualTo(Duration.ofMillis(100));
+
+    time.runFor(MemberReports.EXPIRY);
+
+    assertThat(reports.entryInterval()).isZero();
   }
 }

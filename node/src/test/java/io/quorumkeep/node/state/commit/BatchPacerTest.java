@@ -87,6 +87,8 @@ class BatchPacerTest {
     List.of("n2", "n3").forEach(this::forward);
 
     assertThat(entriesInASecond(Duration.ofMillis(waitMillis))).isEqualTo(entries);
+    assertThat(node.commit.entryInterval().ofThisNode())
+        .isEqualTo(Duration.ofSeconds(1).dividedBy(entries));
   }
 
   @ParameterizedTest
@@ -143,5 +145,21 @@ class BatchPacerTest {
     BatchSizeLimit waiting = new BatchSizeLimit(1_024, () -> false, CPU_WAIT::toNanos);
 
     assertThat(waiting.requests()).isEqualTo(2 * usual.requests());
+  }
+
+  @Test
+  void givenAColdNode_whenTheLeaderPacesEntries_thenItsBatchesAreLarger() {
+    CommitFixture cold = new CommitFixture(1_024, 4_000);
+    cold.responder = response -> {};
+    cold.commit.entryInterval().setOfLeader(Duration.ofMillis(80));
+
+    cold.commit.submit(
+        IntStream.range(0, FULL)
+            .<PendingRequest>mapToObj(i -> cold.new Told(cold.command(CommitFixture.CALLER, 10)))
+            .toList());
+    cold.runFor(Duration.ofMillis(10));
+
+    // 20 ms allow for 32 responses, and half of the interval adds twice as much.
+    assertThat(cold.log.commandsOf(0)).hasSize(96);
   }
 }

@@ -32,7 +32,7 @@ class CpuWaitTest {
     timersFire(40, Duration.ofMillis(30));
     assertThat(Duration.ofNanos(wait.nanos()).toMillis()).isEqualTo(29);
 
-    time.runFor(CpuWait.EXPIRY);
+    time.runFor(RecentEstimate.EXPIRY);
 
     assertThat(wait.nanos()).isZero();
   }
