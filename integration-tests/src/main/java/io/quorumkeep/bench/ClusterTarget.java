@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
@@ -34,6 +35,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +113,25 @@ final class ClusterTarget implements LoadTarget {
       int versions,
       Workload workload,
       CallMode mode) {
+    this(
+        cluster,
+        to,
+        requests,
+        versions,
+        workload,
+        mode,
+        addresses -> cluster.client(LocalCluster.ADMIN, addresses));
+  }
+
+  /** Connects, with a Java client that {@code newClient} makes for the addresses. */
+  ClusterTarget(
+      LocalCluster cluster,
+      Nodes to,
+      BenchRequests requests,
+      int versions,
+      Workload workload,
+      CallMode mode,
+      Function<String, QuorumkeepClient> newClient) {
     this.cluster = cluster;
     this.requests = requests;
     BenchChannels.Identity identity = BenchChannels.Identity.ofAdmin(cluster);
@@ -122,9 +143,7 @@ final class ClusterTarget implements LoadTarget {
     String addresses =
         to.of(cluster).stream().map(NodeProcess::clientAddress).collect(Collectors.joining(","));
     this.library =
-        mode == CallMode.LIBRARY
-            ? new LibraryLoad(cluster.client(LocalCluster.ADMIN, addresses), errors)
-            : null;
+        mode == CallMode.LIBRARY ? new LibraryLoad(newClient.apply(addresses), errors) : null;
     this.calls = library == null ? keys::call : library.of(keys, requests);
     Channel toLeader = channels.open(leader.clientAddress(), identity);
     this.audit = AuditServiceGrpc.newBlockingStub(toLeader);

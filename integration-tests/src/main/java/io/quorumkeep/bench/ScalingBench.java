@@ -51,10 +51,10 @@ public final class ScalingBench implements Callable<Integer> {
   @Option(
       names = "--rounds",
       description = "Turns of each cluster and workload. Default: ${DEFAULT-VALUE}.")
-  private int rounds = 5;
+  private int rounds = 7;
 
   @Option(names = "--seconds", description = "Length of a turn. Default: ${DEFAULT-VALUE}.")
-  private double seconds = 6;
+  private double seconds = 5;
 
   @Option(
       names = "--warmup",

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 final class ScalingCluster implements AutoCloseable {
   private static final int KEYS = 1_000;
 
+  /** Calls queue on saturated nodes, for longer than the Java client's default allows. */
+  private static final Duration DEADLINE = Duration.ofSeconds(20);
+
   private final LocalCluster cluster;
   private final ClusterOptions options;
   private final BenchRequests requests = new BenchRequests(KEYS, KEYS);
@@ -93,7 +96,14 @@ final class ScalingCluster implements AutoCloseable {
   ClusterTarget connect(ScalingWorkload workload, ClusterTarget.Nodes to)
       throws IOException, InterruptedException {
     ClusterTarget target =
-        new ClusterTarget(cluster, to, requests, 1, Workload.RETRIEVE, workload.shape());
+        new ClusterTarget(
+            cluster,
+            to,
+            requests,
+            1,
+            Workload.RETRIEVE,
+            workload.shape(),
+            addresses -> cluster.client(LocalCluster.ADMIN, addresses, DEADLINE));
     if (workload == ScalingWorkload.SIGN) {
       target.compute(CryptoWorkload.named("sign-rsa-3072").get(0), CallMode.UNARY);
     } else if (workload == ScalingWorkload.VAULT) {

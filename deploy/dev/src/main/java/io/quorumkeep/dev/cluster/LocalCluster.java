@@ -277,7 +277,12 @@ public final class LocalCluster implements AutoCloseable {
 
   /** A client of all nodes that waits so long for a response. */
   public QuorumkeepClient client(String name, Duration deadline) {
-    return builder(name, addresses()).retrieveDeadline(deadline).adminDeadline(deadline).build();
+    return client(name, addresses(), deadline);
+  }
+
+  /** A client of some nodes that waits so long for a response. */
+  public QuorumkeepClient client(String name, String addresses, Duration deadline) {
+    return builder(name, addresses).retrieveDeadline(deadline).adminDeadline(deadline).build();
   }
 
   /** A client of some nodes. */
