@@ -9,11 +9,13 @@ import io.quorumkeep.peer.v1.MemberProgress;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftNode;
+import io.quorumkeep.raft.RaftStatus;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
@@ -45,19 +47,24 @@ public final class ReplicationProgress {
 
   /** Asks a node. It becomes ready once it has been caught up and {@code fit} for a while. */
   void ask(RaftNode raft, String name, Predicate<MemberProgress> fit) {
-    long commitIndex = raft.log().status().commitIndex();
+    RaftStatus status = raft.log().status();
+    long commitIndex = status.commitIndex();
+    PeerId peer = new PeerId(name);
     PeerChannel channel = raft.channel();
+    // Each listener is asked for as long as it is a member, and the stream costs less.
+    CompletableFuture<ByteString> response =
+        status.members().stream().anyMatch(member -> member.id().equals(peer))
+            ? channel.callOverStream(peer, METHOD, ByteString.EMPTY, CALL)
+            : channel.call(peer, METHOD, ByteString.EMPTY, CALL);
     var unused =
-        channel
-            .call(new PeerId(name), METHOD, ByteString.EMPTY, CALL)
-            .whenComplete(
-                (answer, failure) ->
-                    scheduler.execute(
-                        () ->
-                            note(
-                                name,
-                                failure == null && isComplete(answer, commitIndex, fit),
-                                failure == null)));
+        response.whenComplete(
+            (answer, failure) ->
+                scheduler.execute(
+                    () ->
+                        note(
+                            name,
+                            failure == null && isComplete(answer, commitIndex, fit),
+                            failure == null)));
   }
 
   private void note(String name, boolean isComplete, boolean answers) {
