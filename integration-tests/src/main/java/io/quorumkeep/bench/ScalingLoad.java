@@ -10,7 +10,9 @@ import java.util.function.Consumer;
 
 /** One workload on one cluster, and the rates of its turns. */
 final class ScalingLoad implements AutoCloseable {
-  private static final double LEAD_SECONDS = 2;
+  /** Nodes report their CPU wait once a second, and need a few reports to adapt to a load. */
+  private static final double LEAD_SECONDS = 3;
+
   private static final double STEP_SECONDS = 15;
   private static final double IDLE_COMPILERS = 0.03;
 

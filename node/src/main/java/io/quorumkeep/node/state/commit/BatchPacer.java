@@ -14,12 +14,16 @@ import java.util.function.IntSupplier;
  * the wait shrinks, and so does the interval. A lone caller gains nothing from it, and is not
  * paced.
  *
- * <p>The leader exchanges messages with each follower for each entry. So with more than two
- * followers, it multiplies the wait by their number instead, and begins at a shorter wait.
+ * <p>The leader exchanges messages with each follower for each entry. So each follower beyond two
+ * adds twice the wait to its interval, and pacing begins at a shorter wait.
  */
 final class BatchPacer {
   private static final int MIN_FACTOR = 2;
-  private static final int MAX_FACTOR = 5;
+  private static final int MAX_FACTOR = 8;
+
+  /** One GC pause causes almost as much. */
+  private static final Duration MIN_WAIT = Duration.ofMillis(8);
+
   private static final Duration MIN_INTERVAL = CpuWait.SHORTAGE.multipliedBy(MIN_FACTOR);
   private static final Duration MAX_INTERVAL = CpuWait.MAX.multipliedBy(MIN_FACTOR);
 
@@ -55,7 +59,7 @@ final class BatchPacer {
 
   /** The least time between two batches; usually zero. */
   Duration interval() {
-    if (concurrency < MIN_CONCURRENCY || MAX_FACTOR * cpuWait.nanos() < MIN_INTERVAL.toNanos()) {
+    if (concurrency < MIN_CONCURRENCY || cpuWait.nanos() < MIN_WAIT.toNanos()) {
       return Duration.ZERO;
     }
     int factor = factor();
@@ -72,7 +76,7 @@ final class BatchPacer {
   }
 
   private int factor() {
-    return Math.max(MIN_FACTOR, Math.min(MAX_FACTOR, followers.getAsInt()));
+    return Math.max(MIN_FACTOR, Math.min(MAX_FACTOR, MIN_FACTOR * (followers.getAsInt() - 1)));
   }
 
   /** Whether a batch that is not full should wait. */

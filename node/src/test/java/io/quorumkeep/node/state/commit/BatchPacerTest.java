@@ -80,7 +80,7 @@ class BatchPacerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, 20, 25", "6, 8, 25", "6, 20, 10", "6, 50, 10", "12, 10, 20"})
+  @CsvSource({"3, 20, 25", "4, 10, 25", "4, 25, 10", "6, 13, 10", "6, 50, 10"})
   void givenMoreMembers_whenFollowersAreShortOfCpu_thenTheLeaderMakesFewerEntries(
       int members, int waitMillis, int entries) {
     leadCluster(members);
@@ -114,6 +114,14 @@ class BatchPacerTest {
     call(requestsPerCall);
 
     assertThat(entriesInASecond(CPU_WAIT)).isGreaterThan(650);
+  }
+
+  @Test
+  void givenManyFollowers_whenTheyHardlyWaitForACpu_thenEntriesAreNotPaced() {
+    leadCluster(12);
+    List.of("n2", "n3").forEach(this::forward);
+
+    assertThat(entriesInASecond(Duration.ofMillis(7))).isGreaterThan(500);
   }
 
   @Test
