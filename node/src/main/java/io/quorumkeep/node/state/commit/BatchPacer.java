@@ -15,7 +15,9 @@ import java.util.function.IntSupplier;
  * paced.
  *
  * <p>The leader exchanges messages with each follower for each entry. So each follower beyond two
- * adds twice the wait to its interval, and pacing begins at a shorter wait.
+ * adds twice the wait to its interval, and pacing begins at a shorter wait. That wait stays short
+ * even on a saturated leader, so under heavy load the interval also grows from entry to entry,
+ * until the leader no longer waits.
  */
 final class BatchPacer {
   private static final int MIN_FACTOR = 2;
@@ -27,6 +29,12 @@ final class BatchPacer {
   private static final Duration MIN_INTERVAL = CpuWait.SHORTAGE.multipliedBy(MIN_FACTOR);
   private static final Duration MAX_INTERVAL = CpuWait.MAX.multipliedBy(MIN_FACTOR);
 
+  /** So many forwarded requests in one entry are a heavy load. */
+  private static final int MANY_REQUESTS = 256;
+
+  /** The share by which the interval grows or shrinks with each entry. */
+  private static final double STEP = 0.125;
+
   private static final int MAX_CONCURRENCY = 4;
   private static final int MIN_CONCURRENCY = 2;
 
@@ -35,6 +43,7 @@ final class BatchPacer {
   private final TimeSource time;
   private final IntSupplier followers;
   private final Runnable goOn;
+  private final RecentEstimate grownInterval;
 
   /** Rises with each batch that several calls share, and falls faster with each other one. */
   private int concurrency;
@@ -55,19 +64,24 @@ final class BatchPacer {
     this.time = time;
     this.followers = followers;
     this.goOn = goOn;
+    this.grownInterval = new RecentEstimate(time);
   }
 
   /** The least time between two batches; usually zero. */
   Duration interval() {
-    if (concurrency < MIN_CONCURRENCY || cpuWait.nanos() < MIN_WAIT.toNanos()) {
-      return Duration.ZERO;
+    long nanos =
+        concurrency < MIN_CONCURRENCY ? 0 : Math.max(nanosForWait(), grownInterval.nanos());
+    return Duration.ofNanos(nanos < MIN_INTERVAL.toNanos() ? 0 : nanos);
+  }
+
+  private long nanosForWait() {
+    if (cpuWait.nanos() < MIN_WAIT.toNanos()) {
+      return 0;
     }
     int factor = factor();
-    long nanos =
-        Math.max(
-            Math.min(factor * cpuWait.nanos(), MAX_INTERVAL.toNanos()),
-            Math.min(factor * cpuWait.ofThisNode().toNanos(), EntryInterval.MAX.toNanos()));
-    return Duration.ofNanos(nanos < MIN_INTERVAL.toNanos() ? 0 : nanos);
+    return Math.max(
+        Math.min(factor * cpuWait.nanos(), MAX_INTERVAL.toNanos()),
+        Math.min(factor * cpuWait.ofThisNode().toNanos(), EntryInterval.MAX.toNanos()));
   }
 
   /** How many requests of other nodes make an entry full, so that it need not wait. */
@@ -102,8 +116,16 @@ final class BatchPacer {
    * Notes that a batch or an entry left.
    *
    * @param calls how many arrived since the previous one. Another node's batch counts as one
+   * @param forwarded how many requests of other nodes it holds
    */
-  void left(int calls) {
+  void left(int calls, int forwarded) {
+    boolean isSaturated =
+        forwarded >= MANY_REQUESTS
+            && cpuWait.ofThisNode().compareTo(MIN_WAIT) >= 0
+            && factor() > MIN_FACTOR;
+    double next =
+        isSaturated ? interval().toNanos() * (1 + STEP) : grownInterval.nanos() * (1 - STEP);
+    grownInterval.set(Math.min((long) next, EntryInterval.MAX.toNanos()));
     leftAtNanos = time.nanos();
     concurrency =
         calls > 1

@@ -251,7 +251,8 @@ final class BatchSubmitter {
       return false;
     }
     linger.left(own.open());
-    pacer.left(newCalls + what.others.size());
+    pacer.left(
+        newCalls + what.others.size(), what.others.stream().mapToInt(PeerBatch::requests).sum());
     newCalls = 0;
     departures++;
     var unused =

@@ -47,6 +47,18 @@ class BatchPacerTest {
             .thenRun(() -> node.scheduler.after(PAUSE, () -> forward(follower)));
   }
 
+  private BatchPacer pacerOfLeader(int followers) {
+    return new BatchPacer(
+        node.commit.cpuWait(), node.scheduler, node.scheduler, () -> followers, () -> {});
+  }
+
+  private void makeEntries(BatchPacer pacer, Duration cpuWait, int requestsEach) {
+    for (int i = 0; i < 100; i++) {
+      node.commit.cpuWait().timerFired(node.scheduler.nanos() - cpuWait.toNanos());
+      pacer.left(2, requestsEach);
+    }
+  }
+
   private void leadCluster(int members) {
     node.log.members =
         IntStream.rangeClosed(1, members)
@@ -92,19 +104,33 @@ class BatchPacerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, 100", "5, 200"})
-  void givenALeaderThatIsShortOfCpuItself_whenItHasMoreFollowers_thenItsIntervalIsLonger(
-      int followers, int intervalMillis) {
-    CpuWait wait = new CpuWait(node.scheduler);
-    BatchPacer pacer =
-        new BatchPacer(wait, node.scheduler, node.scheduler, () -> followers, () -> {});
+  @CsvSource({
+    "2, 50, 10, 100",
+    "5, 50, 10, 200",
+    "5, 10, 10, 80",
+    "5, 10, 500, 200",
+    "2, 10, 500, 0"
+  })
+  void givenALeaderThatIsShortOfCpuItself_whenItHasMoreFollowersAndLoad_thenItsIntervalIsLonger(
+      int followers, int waitMillis, int requests, int intervalMillis) {
+    BatchPacer pacer = pacerOfLeader(followers);
 
-    for (int i = 0; i < 100; i++) {
-      wait.timerFired(node.scheduler.nanos() - CpuWait.MAX.toNanos());
-      pacer.left(2);
-    }
+    makeEntries(pacer, Duration.ofMillis(waitMillis), requests);
 
     assertThat(pacer.interval()).isCloseTo(Duration.ofMillis(intervalMillis), Duration.ofMillis(1));
+  }
+
+  @Test
+  void givenAGrownInterval_whenTheLeaderNoLongerWaitsOrIsIdle_thenItEnds() {
+    BatchPacer pacer = pacerOfLeader(5);
+
+    makeEntries(pacer, CPU_WAIT, 500);
+    makeEntries(pacer, Duration.ZERO, 500);
+    assertThat(pacer.interval()).isZero();
+
+    makeEntries(pacer, CPU_WAIT, 500);
+    node.runFor(RecentEstimate.EXPIRY);
+    assertThat(pacer.interval()).isZero();
   }
 
   @ParameterizedTest
