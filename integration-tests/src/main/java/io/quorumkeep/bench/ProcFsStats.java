@@ -87,4 +87,14 @@ final class ProcFsStats {
       throw new UncheckedIOException("process " + pid + " is gone", e);
     }
   }
+
+  /** How long all CPUs together have been idle so far. */
+  static double idleSeconds() {
+    try {
+      return Double.parseDouble(
+          Files.readString(Path.of("/proc/uptime")).strip().split(" ", -1)[1]);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 }

@@ -29,7 +29,8 @@ import picocli.CommandLine.Spec;
       "Starts a cluster of three voters, and one of three voters and three listeners. Warms both",
       "up, gives each node the same CPU quota, and saturates them in turns. Prints the rates and",
       "their ratios. Fails unless each response has one audit record. Needs root, for cgroups.",
-      "On two cores it takes about 25 minutes."
+      "If a turn leaves the machine no idle time, six nodes and the load do not fit: lower --cores.",
+      "On two cores it takes about 30 minutes."
     })
 public final class ScalingBench implements Callable<Integer> {
   private static final int VOTERS = 3;
@@ -46,7 +47,7 @@ public final class ScalingBench implements Callable<Integer> {
   private List<ScalingWorkload> workloads = new ArrayList<>();
 
   @Option(names = "--cores", description = "The quota of each node. Default: ${DEFAULT-VALUE}.")
-  private double cores = 0.25;
+  private double cores = 0.2;
 
   @Option(
       names = "--rounds",

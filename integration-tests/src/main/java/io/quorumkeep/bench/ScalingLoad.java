@@ -99,7 +99,9 @@ final class ScalingLoad implements AutoCloseable {
     load.start();
     var unused = load.measure(LEAD_SECONDS);
     Map<String, Double> before = cluster.cpuSeconds();
+    double idleBefore = ProcFsStats.idleSeconds();
     LoadGenerator.Measured measured = load.measure(seconds);
+    double idleCores = (ProcFsStats.idleSeconds() - idleBefore) / measured.seconds();
     Map<String, Double> after = cluster.cpuSeconds();
     stop(load);
     double rate = measured.answers() / measured.seconds();
@@ -108,10 +110,11 @@ final class ScalingLoad implements AutoCloseable {
         new StringBuilder(
             String.format(
                 Locale.ROOT,
-                "%s: %.0f/s; %.1f uses per entry; cpu us per use:",
+                "%s: %.0f/s; %.1f uses per entry; %.2f cores idle; cpu us per use:",
                 label,
                 rate,
-                (double) load.answers() / (cluster.entries() - entriesBefore)));
+                (double) load.answers() / (cluster.entries() - entriesBefore),
+                idleCores));
     after.forEach(
         (node, used) ->
             line.append(' ')
