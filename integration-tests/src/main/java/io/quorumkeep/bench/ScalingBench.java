@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
       "Starts a cluster of three voters, and one of three voters and three listeners. Warms both",
       "up, gives each node the same CPU quota, and saturates them in turns. Prints the rates and",
       "their ratios. Fails unless each response has one audit record. Needs root, for cgroups.",
-      "If a turn leaves the machine no idle time, six nodes and the load do not fit: lower --cores.",
+      "If a turn leaves no idle time, six nodes and the load do not fit: lower --cores.",
       "On two cores it takes about 30 minutes."
     })
 public final class ScalingBench implements Callable<Integer> {

@@ -11,7 +11,7 @@ import java.time.Duration;
  */
 public final class CpuWait {
 
-  /** Less is ordinary on a busy machine, where pacing would only leave CPUs idle. */
+  /** Less is ordinary on a busy machine, where pacing three nodes would only leave CPUs idle. */
   static final Duration SHORTAGE = Duration.ofMillis(20);
 
   /** A longer delay is a pause, such as a GC, rather than a shortage. */
