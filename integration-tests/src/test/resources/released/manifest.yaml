@@ -9,6 +9,7 @@ namespaces:
       approvals: {destroy-key: 2}
       proposalLifetime: 2h
       maxLease: 1m
+      maxKeys: 100
     keys:
       card:
         withoutEnd: true

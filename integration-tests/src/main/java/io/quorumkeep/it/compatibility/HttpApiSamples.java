@@ -72,6 +72,8 @@ final class HttpApiSamples {
         vault("transit/encrypt/index", "{'plaintext':'%s'%s}", DATA, context), "/data/ciphertext");
     vaultEncrypt("released/%s/aes_256-compact", "");
     vaultEncrypt("released/%s/aes_256-compact-imported", "");
+    vaultEncrypt("released/%s/aes_256-compact", context);
+    vaultEncrypt("released/%s/aes_256-compact-imported", context);
   }
 
   private void vaultEncrypt(String path, String more) throws IOException {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -25,8 +26,8 @@ import java.util.stream.IntStream;
  * <p>In a file, each line has the name of a method, a request and its response, both in base64.
  */
 final class RecordedCalls {
-  /** Each use has an audit record of its own. */
-  private static final String SEQUENCE = "audit_sequence";
+  /** Each call has an audit record and a time of its own. */
+  private static final List<String> OF_ONE_CALL = List.of("audit_sequence", "read_time");
 
   private static final String ADMIN = "grants/bootstrap-admin";
 
@@ -39,7 +40,13 @@ final class RecordedCalls {
 
   /** Asks, and keeps question and answer. */
   <Q extends Message, A extends Message> A ask(MethodDescriptor<Q, A> method, Q request) {
-    A answer = cluster.call(method, request);
+    return ask(method, request, answer -> answer);
+  }
+
+  /** Keeps only the part of the answer that {@code lasting} returns. */
+  <Q extends Message, A extends Message> A ask(
+      MethodDescriptor<Q, A> method, Q request, UnaryOperator<A> lasting) {
+    A answer = lasting.apply(cluster.call(method, request));
     Base64.Encoder text = Base64.getEncoder();
     lines.add(
         method.getFullMethodName()
@@ -109,7 +116,7 @@ final class RecordedCalls {
   private static boolean holds(Object before, Object now) {
     if (before instanceof Message message) {
       return message.getAllFields().entrySet().stream()
-          .filter(field -> !field.getKey().getName().equals(SEQUENCE))
+          .filter(field -> !OF_ONE_CALL.contains(field.getKey().getName()))
           .allMatch(field -> holds(field.getValue(), ((Message) now).getField(field.getKey())));
     }
     if (before instanceof List<?> items) {

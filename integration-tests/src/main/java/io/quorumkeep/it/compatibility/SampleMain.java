@@ -7,11 +7,15 @@ import io.quorumkeep.dev.cluster.Await;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.transport.kmip.KmipTestClient;
 import io.quorumkeep.tls.Pem;
+import io.quorumkeep.v1.AcceptGapRequest;
 import io.quorumkeep.v1.ApproveProposalRequest;
+import io.quorumkeep.v1.ArchiveServiceGrpc;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateProposalRequest;
 import io.quorumkeep.v1.CredentialServiceGrpc;
 import io.quorumkeep.v1.DestroyKeyRequest;
+import io.quorumkeep.v1.EvidenceServiceGrpc;
+import io.quorumkeep.v1.ExtendKeyVersionRequest;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.GetNamespacePolicyRequest;
@@ -23,9 +27,12 @@ import io.quorumkeep.v1.GuardedOperation;
 import io.quorumkeep.v1.HistoryServiceGrpc;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyServiceGrpc;
+import io.quorumkeep.v1.KeyTraits;
+import io.quorumkeep.v1.KeyUsage;
 import io.quorumkeep.v1.ListAliasesRequest;
 import io.quorumkeep.v1.ListCredentialsRequest;
 import io.quorumkeep.v1.ListGrantsRequest;
+import io.quorumkeep.v1.ListKeptRecordsRequest;
 import io.quorumkeep.v1.ListKeyEventsRequest;
 import io.quorumkeep.v1.ListKeysRequest;
 import io.quorumkeep.v1.ListProposalsRequest;
@@ -37,6 +44,7 @@ import io.quorumkeep.v1.RevokeKeyRequest;
 import io.quorumkeep.v1.RotateKeyRequest;
 import io.quorumkeep.v1.SetNamespacePolicyRequest;
 import io.quorumkeep.v1.SuspendKeyRequest;
+import io.quorumkeep.v1.VerifyImageRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -92,6 +100,7 @@ public final class SampleMain {
           .useHttp(http, cluster.resolve("issuer.jwks"))
           .write(directory.resolve(RecordedHttpCalls.FILE));
       sample.makeEveryState();
+      sample.makeExceptions();
       sample.look().write(directory.resolve("state.txt"));
       sample.awaitArchive();
     }
@@ -223,6 +232,37 @@ public final class SampleMain {
         DestroyKeyRequest.newBuilder().setName(destroyed).setProposal(proposal).build());
   }
 
+  /** Extends a version, ties a wrapping key to one import, and accepts a gap. */
+  private void makeExceptions() {
+    var decades =
+        com.google.protobuf.Duration.newBuilder().setSeconds(Duration.ofDays(30_000).toSeconds());
+    String key =
+        create(
+            newKey("extended")
+                .clearWithoutEnd()
+                .setOriginatorUsagePeriod(decades)
+                .setRecipientUsagePeriod(decades));
+    admin.extendKeyVersion(
+        ExtendKeyVersionRequest.newBuilder()
+            .setName(key + "/versions/1")
+            .setWithoutEnd(true)
+            .build());
+    create(
+        newKey("wrapping")
+            .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_X25519)
+            .addUsages(KeyUsage.KEY_USAGE_DECRYPT)
+            .setTraits(KeyTraits.newBuilder().setImportOnly(true))
+            .setImportTarget(NAMESPACE + "/keys/imported"));
+    admin.acceptGap(
+        AcceptGapRequest.newBuilder()
+            .setGap("zones")
+            .setReason("one machine")
+            .setDuration(
+                com.google.protobuf.Duration.newBuilder()
+                    .setSeconds(Duration.ofDays(90).toSeconds()))
+            .build());
+  }
+
   /** What the cluster says of its keys, grants and all else. Nothing may change later. */
   private RecordedCalls look() {
     RecordedCalls state = new RecordedCalls(admin);
@@ -253,6 +293,19 @@ public final class SampleMain {
     state.ask(
         GovernanceServiceGrpc.getListProposalsMethod(),
         ListProposalsRequest.newBuilder().setState(ProposalState.PROPOSAL_STATE_CONSUMED).build());
+    state.ask(
+        KeyServiceGrpc.getGetKeyMethod(),
+        GetKeyRequest.newBuilder().setName(NAMESPACE + "/keys/extended/versions/1").build());
+    state.ask(
+        EvidenceServiceGrpc.getListKeptRecordsMethod(),
+        ListKeptRecordsRequest.newBuilder().setPageSize(1).build());
+    // The node decrypts the stored escrow copy for this. The recipients follow its configuration.
+    state.ask(
+        ArchiveServiceGrpc.getVerifyImageMethod(),
+        VerifyImageRequest.newBuilder()
+            .setName("namespaces/files/keys/mirrored/versions/1")
+            .build(),
+        answer -> answer.toBuilder().clearRecipients().build());
     return state;
   }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Each section of docs/internals/formats.md has a sample from each release that wrote that format.
- * The other tests of this package read the samples.
+ * The other tests of this package read the samples, and those of the starter read the columns.
  */
 class ReleasedFormatsTest {
   private static final Path PAGE = Path.of("../docs/internals/formats.md");
@@ -32,6 +32,7 @@ class ReleasedFormatsTest {
 
   private static final String FIRST = "8cfeaaa";
   private static final String SECOND = "7d4f72b0";
+  private static final String THIRD = "dea80474";
 
   /**
    * Where the samples of a format are.
@@ -48,6 +49,7 @@ class ReleasedFormatsTest {
   private static final List<Format> FORMATS =
       List.of(
           Format.of("Log entry", "node-1/data/raft/log/.*/log_.*"),
+          Format.of("Log entry", SampleLog.FILE, FIRST, SECOND, THIRD),
           Format.of("Audit record", "node-./data/audit.ndjson"),
           Format.of("Chain", "node-./data/audit.ndjson"),
           Format.of("Checkpoint", "evidence/checkpoint", FIRST),
@@ -66,7 +68,11 @@ class ReleasedFormatsTest {
           Format.of("Escrow copies", "image"),
           Format.of("Recovery key shares", "recovery/share-1-of-3.pem"),
           Format.of("Backup", "backup/manifest"),
-          Format.of("Backup archive", "backup-archive/log/.*", FIRST, SECOND));
+          Format.of("Backup archive", "backup-archive/log/.*", FIRST, SECOND),
+          Format.of("Encrypted columns", "columns/hibernate-.*", FIRST, SECOND, THIRD),
+          Format.of("Ceremony", "ceremony/holder-1/unseal.share", FIRST, SECOND, THIRD),
+          Format.of(
+              "Host inventory and bundles", "hosts/inventory.properties", FIRST, SECOND, THIRD));
 
   /** {@code deploy/bin/released add} asks for the sample of this build. */
   @BeforeAll
@@ -87,7 +93,13 @@ class ReleasedFormatsTest {
         .filteredOn(line -> line.startsWith("##"))
         .map(line -> line.replaceFirst("#+ ", ""))
         .as("teach deploy/bin/released to write a sample of a new format, and name it in FORMATS")
-        .containsExactlyInAnyOrderElementsOf(FORMATS.stream().map(Format::section).toList());
+        .containsExactlyInAnyOrderElementsOf(
+            FORMATS.stream().map(Format::section).distinct().toList());
+  }
+
+  @Test
+  void givenRecordedReleases_whenTheUpgradeGuideIsRead_thenItsTableHasTheSame() throws IOException {
+    assertThat(ReleasedState.documented()).containsExactlyInAnyOrderElementsOf(states());
   }
 
   @ParameterizedTest

@@ -9,15 +9,16 @@ import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.client.file.EncryptedFiles;
 import io.quorumkeep.client.file.SignedFiles;
 import io.quorumkeep.dev.cluster.ClusterOptions;
-import io.quorumkeep.dev.cluster.CommandRun;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.fault.FakeWallClocks;
+import io.quorumkeep.node.InProcessNode;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.runtime.config.ConfigReader;
+import io.quorumkeep.node.server.setup.ResourceStack;
 import io.quorumkeep.node.transport.kmip.KmipTestClient;
 import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.v1.GetClusterStatusRequest;
@@ -28,6 +29,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +46,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * nodes are new, because the old ones may have ended. Tokens, credentials and audit records end
  * too, so the nodes' clocks are set to when the samples were made. The restored cluster runs at
  * today's time.
+ *
+ * <p>The nodes of the newest release are processes. All other nodes and all commands run in this
+ * JVM, so a further release starts no further one.
  */
 class ReleasedSamplesIT {
   private static final Duration VALIDITY = Duration.ofDays(30);
@@ -60,7 +65,7 @@ class ReleasedSamplesIT {
   @ParameterizedTest
   @MethodSource("states")
   void givenSamplesOfReleasedState_whenThisBuildUsesThem_thenAllIsAsItWas(ReleasedState state)
-      throws IOException, InterruptedException {
+      throws IOException, InterruptedException, GeneralSecurityException {
     Path samples = state.unpackSamples(directory);
     Duration ahead =
         Duration.between(
@@ -69,51 +74,100 @@ class ReleasedSamplesIT {
     moveKmipPlanes(samples);
     // Without the unseal key, the nodes would take its right to open the secrets away.
     ClusterOptions options =
-        FakeWallClocks.under(ClusterOptions.threeNodes())
+        ClusterOptions.threeNodes()
             .withEnvironment("QUORUMKEEP_CLIENT_CLIENT_CA", clientCas(samples).toString())
             .withEnvironment(
                 "QUORUMKEEP_SEAL_UNSEAL_KEY", samples.resolve("unseal-key.pem").toString());
-    boolean hasEvidence = Files.exists(samples.resolve("evidence"));
-    try (ReleasedWitness witness = hasEvidence ? new ReleasedWitness(samples) : null;
-        LocalCluster cluster =
-            LocalCluster.openOrCreate(samples, witness == null ? options : witness.in(options))) {
-      if (witness != null) {
+    try (ResourceStack resources = new ResourceStack()) {
+      if (hasEvidence(samples)) {
+        ReleasedWitness witness = resources.add(new ReleasedWitness(samples));
         witness.assertRemembers();
+        options = witness.in(options);
       }
-      cluster.nodes().forEach(node -> FakeWallClocks.set(node, ahead));
+      LocalCluster cluster =
+          resources.add(LocalCluster.openOrCreate(samples, FakeWallClocks.under(options)));
       await().atMost(ChaosInvariants.TIMEOUT).until(() -> ports(cluster).allMatch(Ports::isFree));
-      cluster.start();
-      try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
-        assertAllIsAsItWas(samples, client);
-        assertFilesOpen(samples, client);
-        assertThat(ChaosInvariants.verifiedTrail(client)).isNotEmpty();
-        ReleasedApplication application = new ReleasedApplication(samples, cluster);
-        if (application.exists()) {
-          // It has the administrator's grant, which a higher feature level may extend.
-          application.assertMatches("exported.yaml");
-        }
-        assertApplicationsWork(samples, cluster, ahead);
-        if (hasEvidence) {
-          ReleasedEvidence evidence = new ReleasedEvidence(samples);
-          evidence.assertIsVerifiedOffline();
-          assertHttpCallsAreAnswered(samples, cluster, ahead);
-          evidence.assertIsContinuedBy(cluster);
-          if (finalizeUpgrade(client.admin())) {
-            assertCallsAreAnswered(samples, client, USES, TraitSamples.FILE);
-            assertApplicationsWork(samples, cluster, ahead);
-            assertHttpCallsAreAnswered(samples, cluster, ahead);
-            evidence.assertIsContinuedBy(cluster);
-          }
-        }
+      if (state.equals(ReleasedState.newest())) {
+        cluster.nodes().forEach(node -> FakeWallClocks.set(node, ahead));
+        cluster.start();
+        assertClusterServes(samples, cluster, ahead, Clock.offset(Clock.systemUTC(), ahead));
+        cluster.stop();
+      } else {
+        assertClusterServesInProcess(samples, cluster, options, ahead);
       }
-      assertSettingsAreRead(samples, cluster);
-      cluster.stop();
 
-      assertImageOpens(samples, cluster);
+      assertImageOpens(samples);
       assertAuditFilesAreWhole(cluster);
       assertBackupIsRestored(samples, cluster);
       assertBackupArchiveIsRestored(samples, cluster);
       assertPeopleOpenWhatIsLeft(samples, cluster);
+    }
+    ReleasedHosts hosts = new ReleasedHosts(samples);
+    if (hosts.exist()) {
+      hosts.assertCeremonyWorks();
+      hosts.assertNodeIsAdded();
+      hosts.assertBundlesAreRenewed();
+    }
+  }
+
+  private void assertClusterServesInProcess(
+      Path samples, LocalCluster cluster, ClusterOptions options, Duration ahead)
+      throws IOException {
+    try (InProcessNode first = start(cluster.node("node-1"), options, ahead);
+        InProcessNode second = start(cluster.node("node-2"), options, ahead);
+        InProcessNode third = start(cluster.node("node-3"), options, ahead)) {
+      Stream.of(first, second, third).forEach(InProcessNode::awaitReady);
+      assertClusterServes(samples, cluster, ahead, Clock.systemUTC());
+    }
+  }
+
+  private static InProcessNode start(NodeProcess node, ClusterOptions options, Duration ahead) {
+    return new InProcessNode(ConfigReader.read(node.config(), options.environment()), ahead);
+  }
+
+  private static boolean hasEvidence(Path samples) {
+    return Files.exists(samples.resolve("evidence"));
+  }
+
+  /**
+   * The AWS API checks the date of a signature against {@code system}, the clock of the nodes' JVM.
+   */
+  private void assertClusterServes(Path samples, LocalCluster cluster, Duration ahead, Clock system)
+      throws IOException {
+    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
+        // Each node tests SLH-DSA for seconds before its first use, so only one of them computes.
+        QuorumkeepClient ofOne =
+            cluster.client(
+                LocalCluster.ADMIN,
+                cluster.node("node-1").clientAddress(),
+                ChaosInvariants.TIMEOUT)) {
+      assertCallsAreAnswered(samples, client, STATE, TraitSamples.FILE);
+      assertCallsAreAnswered(samples, ofOne, USES);
+      assertFilesOpen(samples, client);
+      assertThat(ChaosInvariants.verifiedTrail(client)).isNotEmpty();
+      ReleasedApplication application = new ReleasedApplication(samples, cluster);
+      if (application.exists()) {
+        // It has the administrator's grant, which a higher feature level may extend.
+        application.assertMatches("exported.yaml");
+      }
+      assertApplicationsWork(samples, cluster, ahead);
+      if (hasEvidence(samples)) {
+        ReleasedEvidence evidence = new ReleasedEvidence(samples);
+        evidence.assertIsVerifiedOffline();
+        assertHttpCallsAreAnswered(samples, cluster, system);
+        evidence.assertIsContinuedBy(cluster);
+        if (finalizeUpgrade(client.admin())) {
+          assertCallsAreAnswered(samples, ofOne, USES, TraitSamples.FILE);
+          assertApplicationsWork(samples, cluster, ahead);
+          assertHttpCallsAreAnswered(samples, cluster, system);
+          evidence.assertIsContinuedBy(cluster);
+        }
+      }
+    }
+    assertSettingsAreRead(samples, cluster);
+    ReleasedHosts hosts = new ReleasedHosts(samples);
+    if (hosts.exist()) {
+      hosts.assertClientBundleIsRead(cluster);
     }
   }
 
@@ -164,10 +218,6 @@ class ReleasedSamplesIT {
                     config.operations().listen().port()));
   }
 
-  private static void assertAllIsAsItWas(Path samples, QuorumkeepClient client) throws IOException {
-    assertCallsAreAnswered(samples, client, STATE, USES, TraitSamples.FILE);
-  }
-
   /** Early releases had no key traits. */
   private static void assertCallsAreAnswered(Path samples, QuorumkeepClient client, String... files)
       throws IOException {
@@ -198,13 +248,10 @@ class ReleasedSamplesIT {
   }
 
   /** Credentials, tokens, aliases, and what was encrypted or signed over HTTP. */
-  private static void assertHttpCallsAreAnswered(Path samples, LocalCluster cluster, Duration ahead)
+  private static void assertHttpCallsAreAnswered(Path samples, LocalCluster cluster, Clock clock)
       throws IOException {
     HttpApiClient caller =
-        new HttpApiClient(
-            cluster.node("node-1").url(),
-            cluster.clientCa(),
-            Clock.offset(Clock.systemUTC(), ahead));
+        new HttpApiClient(cluster.node("node-1").url(), cluster.clientCa(), clock);
 
     assertThat(RecordedHttpCalls.differences(samples.resolve(RecordedHttpCalls.FILE), caller))
         .isEmpty();
@@ -256,33 +303,35 @@ class ReleasedSamplesIT {
                 .replaceAll("=127\\.0\\.0\\.1:[0-9.:,]+", "=" + cluster.addresses())
                 .replaceAll("=/.*/pki/", "=" + samples.resolve("pki") + "/"));
 
-    assertDone(CommandRun.withSettings(settings, "key", "get", "files/signer"));
+    SampleCommands.client(samples, "key", "get", "files/signer", "--config=" + settings);
   }
 
-  private static void assertImageOpens(Path samples, LocalCluster cluster) throws IOException {
+  private static void assertImageOpens(Path samples) {
     String image = samples.resolve("image").toString();
-    assertDone(CommandRun.ofClient(cluster, withShares(samples, "archive", "open", image)));
+    SampleCommands.client(samples, withShares(samples, "archive", "open", image));
   }
 
   /**
    * They begin with what the released build wrote, and end with what this one did. A node that
    * never led has none.
    */
-  private static void assertAuditFilesAreWhole(LocalCluster cluster) throws IOException {
+  private void assertAuditFilesAreWhole(LocalCluster cluster) {
     for (NodeProcess node : cluster.nodes()) {
       Path file = node.data().resolve("audit.ndjson");
       if (Files.exists(file)) {
-        assertDone(CommandRun.ofClient(cluster, "audit", "verify", "--file", file.toString()));
+        SampleCommands.client(directory, "audit", "verify", "--file", file.toString());
       }
     }
   }
 
   private void assertBackupIsRestored(Path samples, LocalCluster cluster) throws IOException {
     NodeProcess restored = restore(samples, "backup", cluster);
-    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, restored.clientAddress())) {
-      assertAllIsAsItWas(samples, client.withDeadline(ChaosInvariants.TIMEOUT));
+    try (InProcessNode node = start(restored, ClusterOptions.threeNodes(), Duration.ZERO);
+        QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, restored.clientAddress())) {
+      node.awaitReady();
+      assertCallsAreAnswered(
+          samples, client.withDeadline(ChaosInvariants.TIMEOUT), STATE, USES, TraitSamples.FILE);
     }
-    restored.stop();
   }
 
   /** The keys of these calls are not in its base, so the restore has to replay its log. */
@@ -292,26 +341,23 @@ class ReleasedSamplesIT {
       return;
     }
     NodeProcess restored = restore(samples, "backup-archive", cluster);
-    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, restored.clientAddress())) {
+    try (InProcessNode node = start(restored, ClusterOptions.threeNodes(), Duration.ZERO);
+        QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, restored.clientAddress())) {
+      node.awaitReady();
       assertCallsAreAnswered(
           samples, client.withDeadline(ChaosInvariants.TIMEOUT), STATE, TraitSamples.FILE);
+      new ReleasedApplication(samples, cluster).assertOpensEnvelopes(restored.clientAddress());
     }
-    new ReleasedApplication(samples, cluster).assertOpensEnvelopes(restored.clientAddress());
-    restored.stop();
   }
 
-  /** Restores a backup or a backup archive into a new cluster, and waits until that serves. */
-  private NodeProcess restore(Path samples, String name, LocalCluster cluster) throws IOException {
+  /** Restores a backup or a backup archive into the first node of a new cluster. */
+  private NodeProcess restore(Path samples, String name, LocalCluster cluster) {
     NodeProcess restored = cluster.successor("restored-" + name);
     String config = restored.config().toString();
     String backup = samples.resolve(name).toString();
     String keys = directory.resolve("unlocked-" + name).toString();
-    assertDone(
-        CommandRun.ofClient(
-            cluster, withShares(samples, "backup", "unlock", backup, "--out", keys)));
-    assertDone(CommandRun.ofServer("restore", "--config", config, "--from", backup, "--key", keys));
-    restored.start();
-    LocalCluster.awaitReady(restored);
+    SampleCommands.client(samples, withShares(samples, "backup", "unlock", backup, "--out", keys));
+    SampleCommands.server("restore", "--config", config, "--from", backup, "--key", keys);
     return restored;
   }
 
@@ -325,18 +371,17 @@ class ReleasedSamplesIT {
             .replace("seal: {", "seal: {unsealKey: " + samples.resolve("unseal-key.pem") + ", "));
     Files.writeString(samples.resolve("passphrase"), "another passphrase, for what comes");
 
-    assertDone(
-        CommandRun.ofServer(
-            "recover",
-            "--config",
-            config.toString(),
-            "--from",
-            cluster.node("node-2").data().toString(),
-            "--yes",
-            "--share",
-            samples.resolve("unseal-share-0").toString(),
-            "--share",
-            samples.resolve("unseal-share-2").toString()));
+    SampleCommands.server(
+        "recover",
+        "--config",
+        config.toString(),
+        "--from",
+        cluster.node("node-2").data().toString(),
+        "--yes",
+        "--share",
+        samples.resolve("unseal-share-0").toString(),
+        "--share",
+        samples.resolve("unseal-share-2").toString());
   }
 
   private static String[] withShares(Path samples, String... command) {
@@ -344,9 +389,5 @@ class ReleasedSamplesIT {
         Stream.of(1, 3)
             .map(number -> "--share=" + samples.resolve("recovery/share-" + number + "-of-3.pem"));
     return Stream.concat(Stream.of(command), shares).toArray(String[]::new);
-  }
-
-  private static void assertDone(CommandRun run) {
-    assertThat(run.exitCode()).as(run.output()).isZero();
   }
 }

@@ -9,16 +9,20 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What is kept of a released state: a folder with the name of its commit. */
 public record ReleasedState(Path folder) {
-  private static final Path ALL = Path.of("src/test/resources/released");
+  static final Path ALL = Path.of("src/test/resources/released");
 
   /** Has every key of the present build. The next state gets a copy. */
   static final Path CONFIGURATION = ALL.resolve("node.yaml");
 
   private static final Path CORRECTIONS = ALL.resolve("corrections.txt");
+  private static final Path PAGE = Path.of("../docs/operations/upgrades.md");
+  private static final Pattern RELEASE =
+      Pattern.compile("(?m)^\\| [\\d.]+ \\| \\d+ \\| (\\p{XDigit}+) \\|$");
 
   static ReleasedState of(String commit) {
     return new ReleasedState(ALL.resolve(commit));
@@ -32,9 +36,15 @@ public record ReleasedState(Path folder) {
     }
   }
 
-  /** The commits of all released states. */
-  public static List<String> commits() {
-    return all().stream().map(ReleasedState::toString).toList();
+  /** Returns the releases in the table of the upgrade guide, the oldest first. */
+  static List<ReleasedState> documented() throws IOException {
+    return RELEASE.matcher(Files.readString(PAGE)).results().map(row -> of(row.group(1))).toList();
+  }
+
+  /** Returns the last release. */
+  public static ReleasedState newest() throws IOException {
+    List<ReleasedState> releases = documented();
+    return releases.get(releases.size() - 1);
   }
 
   Path file(String name) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The node of a released commit, built from the history of this repository. Each commit is built
@@ -26,13 +27,9 @@ public record OlderBuild(String commit, String classPath) {
   private static final Path BUILDS = cacheHome().resolve("quorumkeep/releases");
   private static final int MINUTES_TO_BUILD = 20;
 
-  /** The recorded release that comes last in the history. */
+  /** Builds the newest recorded release. */
   public static OlderBuild lastRelease() throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("git", "rev-list", "--topo-order", "-1"));
-    for (String release : ReleasedState.commits()) {
-      command.add(resolve(release));
-    }
-    return of(run(Path.of(""), command));
+    return of(ReleasedState.newest().toString());
   }
 
   /** Builds a commit, unless that was done before. */
@@ -86,17 +83,47 @@ public record OlderBuild(String commit, String classPath) {
     Path repository = Path.of(run(Path.of(""), List.of("git", "rev-parse", "--show-toplevel")));
     Path sources = Files.createDirectories(directory.resolve("sources"));
     Path archive = sources.resolve("sources.tar");
-    run(repository, List.of("git", "archive", "--output", archive.toString(), commit));
+    run(
+        repository,
+        List.of("git", "archive", "--output", archive.toString(), commit, ".", ":!*/src/test/*"));
     run(sources, List.of("tar", "-xf", archive.toString()));
-    // Releases before dea80474 have no profile "quick".
-    String skips = "-DskipTests -Dspotless.check.skip -Dcyclonedx.skip";
+    // Maven only generates sources and collects libraries. Releases before dea80474 have no
+    // profile "quick".
+    String skips =
+        "-Dmaven.main.skip -Dmaven.antrun.skip -DskipTests -Dspotless.check.skip -Dcyclonedx.skip";
     run(
         sources,
         List.of(("mvn -B -q -ntp -Dquick " + skips + " -am -pl node package").split(" ", -1)));
     for (String result : List.of("classes", "lib")) {
       Files.move(sources.resolve("node/target").resolve(result), directory.resolve(result));
     }
+    compile(sources, directory);
     LocalCluster.delete(sources);
+  }
+
+  /** Compiles the node and the modules below it in one run of the compiler. */
+  private static void compile(Path sources, Path directory)
+      throws IOException, InterruptedException {
+    String needed =
+        "(proto|proto/\\w+|raft|node)(/src/main/java/|" + GeneratedClasses.SOURCES + ").*\\.java";
+    List<String> names = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(sources)) {
+      for (Path file : files.toList()) {
+        String name = sources.relativize(file).toString();
+        if (name.matches(needed) && !GeneratedClasses.copy(file, directory.resolve("classes"))) {
+          names.add(name);
+        }
+      }
+    }
+    Files.write(sources.resolve("files"), names);
+    String flags =
+        "-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-Xms768m -encoding UTF-8 --release 17"
+            + " -proc:none -parameters -XDstringConcat=inline -d ../classes @files";
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "javac").toString());
+    command.addAll(List.of("-cp", "../classes" + File.pathSeparator + "../lib/*"));
+    command.addAll(List.of(flags.split(" ", -1)));
+    run(sources, command);
   }
 
   private static String run(Path where, List<String> command)
