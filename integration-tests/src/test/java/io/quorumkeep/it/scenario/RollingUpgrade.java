@@ -17,6 +17,7 @@ import io.quorumkeep.it.chaos.KeyCreationLoad;
 import io.quorumkeep.it.chaos.MembershipDriver;
 import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.testing.Seeds;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
@@ -47,8 +48,8 @@ final class RollingUpgrade {
   private RollingUpgrade() {}
 
   static void from(OlderBuild release, Path directory) throws Exception {
-    long seed = Long.getLong("two.builds.seed", System.nanoTime());
-    System.err.println("the order of restarts, and the leader: -Dtwo.builds.seed=" + seed);
+    long seed = Seeds.first();
+    System.err.println("the order of restarts, and the leader: -Dquorumkeep.seed=" + seed);
     Random random = new Random(seed);
     try (LocalCluster cluster = LocalCluster.create(directory, ClusterOptions.threeNodes())) {
       cluster.nodes().forEach(release::installOn);
