@@ -13,7 +13,7 @@ client_flags=(
 run_client() {
   local target=$root/client/cli/target java
   need_built
-  java=$(readlink -f "$JAVA_HOME/bin/java")
+  java=$(real_folder "$JAVA_HOME")/bin/java
   local jars=("$target"/quorumkeep-cli-*.jar "$target"/lib/*.jar)
   local flag
   for flag in $(compiler_flags "$target/lib" "$@"); do client_flags+=("$flag"); done
@@ -24,7 +24,7 @@ run_client() {
     exec "$java" "${client_flags[@]}" "-XX:SharedArchiveFile=$archive" "${main[@]}" "$@"
   fi
   # One command at a time makes the archive. It is no error if none can.
-  if [ -w "$target" ] && { exec 8>"$archive.lock"; } 2>/dev/null && flock -n 8; then
+  if [ -w "$target" ] && { exec 8>"$archive.lock"; } 2>/dev/null && lock_file 8 -n; then
     local status=0
     "$java" "${client_flags[@]}" "-XX:DumpLoadedClassList=$archive.list" "${main[@]}" "$@" ||
       status=$?

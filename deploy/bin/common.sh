@@ -2,6 +2,8 @@
 # shellcheck shell=bash
 
 set -euo pipefail
+# macOS has Bash 3.2, and before 4.4 an empty array counts as an unset variable.
+((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] >= 404)) || set +u
 root=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 stamp=$root/deploy/dev/target/built
 tools_stamp=$root/integration-tests/target/built
@@ -13,6 +15,18 @@ say() { printf '%s\n' "$*" >&2; }
 die() {
   say "error: $*"
   exit 1
+}
+
+# Locks an open file as flock(1) does: -n fails instead of waiting, and -u unlocks. macOS has only Perl for that.
+lock_file() { # DESCRIPTOR [-n | -u]
+  if command -v flock >/dev/null; then
+    flock "${@:2}" "$1"
+  elif command -v perl >/dev/null; then
+    perl -MFcntl=:flock -e 'open(my $file, "<&=", shift) or die "cannot lock: $!\n";
+      exit !flock($file, {"-n" => LOCK_EX | LOCK_NB, "-u" => LOCK_UN}->{+shift} || LOCK_EX)' -- "$@"
+  elif [ $# = 1 ]; then
+    say "warning: this machine has neither flock nor Perl, so start no other command while this one builds"
+  fi
 }
 
 # Installs Debian packages; "jdk" stands for the oldest that fits. Only launchers that set "may_install"
@@ -83,7 +97,7 @@ need_tools() {
 # Builds the product if one of its sources has changed. The static checks are left to "verify".
 build() {
   exec 9<"$root"
-  flock 9
+  lock_file 9
   if is_stale "$stamp" -o -path '*/src/test' -o -name integration-tests; then
     quick_build -Dquick --projects deploy/dev --also-make
     mark_built
@@ -95,7 +109,7 @@ build() {
 # Also compiles the tests and the tools of integration-tests, which use test fixtures.
 build_tools() {
   exec 9<"$root"
-  flock 9
+  lock_file 9
   if is_stale "$tools_stamp"; then
     quick_build -Dquick=tests -DskipTests --projects integration-tests --also-make
     mark_built "$tools_stamp"
@@ -153,11 +167,11 @@ need_built() {
     exec 9<"$root"
     # "quorumkeep dev &" may have begun just now. It builds, and may install what that needs.
     for _ in {1..20}; do
-      if ! flock -n 9 || is_packaged; then break; fi
-      flock -u 9
+      if ! lock_file 9 -n || is_packaged; then break; fi
+      lock_file 9 -u
       sleep 0.1
     done
-    flock 9
+    lock_file 9
     exec 9<&-
     is_packaged || build
   fi
@@ -200,7 +214,7 @@ need_python_packages() { # FOLDER REQUIREMENTS MODULE
   local venv=$1/venv wanted=$2 module=$3 python
   mkdir -p "$1"
   exec 9<"$1"
-  flock 9
+  lock_file 9
   if ! cmp -s "$wanted" "$venv/installed" || ! "$venv/bin/python" -I -c "import $module" 2>/dev/null; then
     find_python || install_packages python3-venv
     find_python || die "this needs Python 3.11 or later"
@@ -211,6 +225,20 @@ need_python_packages() { # FOLDER REQUIREMENTS MODULE
     cp "$wanted" "$venv/installed"
   fi
   exec 9<&-
+}
+
+install_programs() { # FOLDER LIST
+  local programs=$1 list=$2 names
+  ! cmp -s "$list" "$programs/installed" || return 0
+  command -v micromamba >/dev/null || die "the programs in ${list#"$root"/} come from conda-forge, and that needs" \
+    "micromamba. It is a single file. Get it as \"Micromamba Installation\" in the manual of Mamba says, and put it" \
+    "into your PATH"
+  read -ra names <<<"$(grep -v '^#' "$list" | tr '\n' ' ')"
+  say "installing ${names[*]} from conda-forge, which takes about a minute …"
+  rm -rf "$programs"
+  micromamba create --yes --quiet --prefix "$programs" --override-channels --channel conda-forge "${names[@]}" >&2 ||
+    die "micromamba could not install them; see above"
+  cp "$list" "$programs/installed"
 }
 
 # The commands that the README begins with, without those of deploy/bin that are named. The cluster that

@@ -27,14 +27,17 @@ find_java() {
   export JAVA_HOME="$chosen"
 }
 
+# Older versions of macOS have no "readlink -f".
+real_folder() { (CDPATH='' cd -P "$1" && pwd); }
+
 java_in_path() {
   IFS=:
   for folder in $PATH; do
     [ -x "$folder/$1" ] || continue
-    home=$(dirname "$(dirname "$(readlink -f "$folder/$1")")")
-    # Tools that switch between versions put a script there.
-    [ -x "$home/bin/$1" ] ||
-      home=$("$folder/java" -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java\.home = //p')
+    home=$(dirname "$(dirname "$(readlink -f "$folder/$1" 2>/dev/null || echo "$folder/$1")")")
+    # Tools that switch between versions put a script there, and macOS has a stub in /usr/bin.
+    { [ -x "$home/bin/$1" ] && [ -f "$home/release" ]; } ||
+      home=$("$folder/java" -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java\.home = //p') || true
     if is_java "$home" "$1"; then
       echo "$home"
       return 0

@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A machine for the launchers: a copy of them in a folder, with ordinary tools, and without Java,
+ * A machine for the launchers: a copy of them in a folder, with tools that macOS has too, and without Java,
  * Maven and packages. Programs that are added are scripts, and write down how they were called.
  */
 final class LauncherSandbox {
   private static final String ORDINARY =
-      "awk bash cat cp cut dirname env find flock grep head id ln locale mkdir nice ps readlink"
-          + " rm sed sh sleep sort tail tee touch uname";
+      "awk bash cat cp cut dirname env find grep head id ln locale mkdir mktemp nice perl ps"
+          + " renice rm sed sh sleep sort tail tee touch uname";
 
   private final Path home;
   private final Path project;
@@ -33,8 +33,12 @@ final class LauncherSandbox {
     this.project = Files.createDirectories(home.resolve("project"));
     for (String tool : ORDINARY.split(" ", -1)) {
       Path real = Path.of(Files.exists(Path.of("/usr/bin", tool)) ? "/usr/bin" : "/bin", tool);
-      write(home.resolve("bin").resolve(tool), "#!/bin/sh\nexec " + real + " \"$@\"\n");
+      // For example, -Dlauncher.bash=FILE tries the launchers with another Bash.
+      String chosen = System.getProperty("launcher." + tool, real.toString());
+      write(home.resolve("bin").resolve(tool), "#!/bin/sh\nexec " + chosen + " \"$@\"\n");
     }
+    write(
+        home.resolve("bin/readlink"), "#!/bin/sh\n[ $# = 1 ] && exec /usr/bin/readlink \"$1\"\n");
     try (Stream<Path> files = Files.list(Path.of("bin"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         String text = Files.readString(file).replace("/usr/lib/jvm", home + "/jvm");
@@ -54,6 +58,11 @@ final class LauncherSandbox {
     Path file = project.resolve("deploy/dev/target").resolve(name);
     write(file, "");
     return Files.setLastModifiedTime(file, FileTime.from(seconds, TimeUnit.SECONDS)).toRealPath();
+  }
+
+  /** Adds or replaces a file of the project. */
+  void file(String name, String text) throws IOException {
+    write(project.resolve(name), text);
   }
 
   /** Adds a program to the PATH. */

@@ -272,6 +272,34 @@ class LauncherTest {
   }
 
   @Test
+  void givenStubOfMacOsInPath_whenKeyIsRead_thenTheJavaBehindItIsUsed() throws Exception {
+    machine.build();
+    Path java = machine.java("Library/jdk", "21.0.1", "java");
+    machine.program("java", "echo '  java.home = " + java + "'; echo 'openjdk version \"21.0.1\"'");
+
+    machine.run(Map.of(), "quorumkeep", "key");
+
+    assertThat(machine.calls()).last(STRING).startsWith("java 21.0.1");
+  }
+
+  @Test
+  void givenNoFlock_whenAFileIsLocked_thenOthersGetItOnlyAfterItIsUnlocked() throws Exception {
+    machine.file(
+        "deploy/bin/locks",
+        """
+        #!/usr/bin/env bash
+        source "$(dirname "$0")/common.sh"
+        exec 8<"$root" 9<"$root"
+        lock_file 8
+        lock_file 9 -n || echo refused
+        lock_file 8 -u
+        lock_file 9 -n && echo locked
+        """);
+
+    assertThat(machine.run(Map.of(), "locks").output()).isEqualTo("refused\nlocked\n");
+  }
+
+  @Test
   void givenLinkToLauncher_whenKeyIsRead_thenItWorks() throws Exception {
     machine.build();
     machine.java("jvm/21", "21.0.1", "java");
