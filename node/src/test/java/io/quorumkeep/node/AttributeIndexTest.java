@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -118,8 +119,7 @@ class AttributeIndexTest {
     return all;
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3, 4})
+  @Sweep(4)
   void givenRandomChanges_whenSearched_thenTheIndexAgreesWithTheKeysAndNamesAreUnique(long seed) {
     Random random = new Random(seed);
     int matches = 0;

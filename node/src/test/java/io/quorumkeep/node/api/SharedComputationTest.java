@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
+import io.quorumkeep.node.crypto.algorithm.GeneratedKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -77,7 +78,7 @@ class SharedComputationTest {
       KeyAlgorithm algorithm) {
     KeyKind kind = KeyKindRegistry.of(algorithm.label());
 
-    try (SecretBytes material = kind.generate(new SystemEntropy());
+    try (SecretBytes material = GeneratedKeys.of(kind);
         SecretBytes portable = kind.portable(material)) {
       int length = portable.lend(bytes -> bytes.length);
       assertThat(length).isLessThanOrEqualTo(DataKeyPairOperation.maxPrivateKeyBytes(algorithm));

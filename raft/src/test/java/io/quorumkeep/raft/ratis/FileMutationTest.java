@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -34,9 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
  * more.
  */
 @Tag("slow")
+@Tag("sweep")
 class FileMutationTest {
-  private static final long SEED = Long.getLong("quorumkeep.seed", 40);
-  private static final int MUTATIONS = Integer.getInteger("quorumkeep.mutations", 1_000);
+  private static final long SEED = Seeds.first();
+  private static final int MUTATIONS = Integer.getInteger("quorumkeep.mutations", Seeds.count(1_000));
 
   @TempDir Path directory;
   private final Random random = new Random(SEED);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -30,10 +31,11 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("slow")
 @Isolated
+@Tag("sweep")
 class MemberChangeEnumerationTest {
   private static final String PATTERN = System.getProperty("quorumkeep.cases", "");
-  private static final long SEED = Long.getLong("quorumkeep.seed", 1);
-  private static final int SHARE = 25;
+  private static final long SEED = Seeds.first();
+  private static final int SHARE = Seeds.count(25);
 
   private static final int CASES_PER_CLUSTER = 25;
 

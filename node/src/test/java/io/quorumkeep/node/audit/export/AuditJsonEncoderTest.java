@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.audit.export;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -97,8 +98,7 @@ class AuditJsonEncoderTest {
                 + "'version':3}}}");
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @Sweep(3)
   void givenAnyRecord_whenWritten_thenNothingIsLost(long seed) throws IOException {
     Random random = new Random(seed);
     ChainHead head = ChainHead.start();

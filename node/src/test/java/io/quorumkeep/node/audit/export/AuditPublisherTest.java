@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.audit.export;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -470,8 +471,7 @@ class AuditPublisherTest {
     assertThat(topic.lines()).isEqualTo(trail.lines().subList(leftOut, 25));
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16})
+  @Sweep(16)
   void givenTwoNodesThatBothBelieveToLead_whenAnythingFails_thenStillExactlyOnce(long seed) {
     Random random = new Random(seed);
     AuditTrail other = new AuditTrail();

@@ -73,7 +73,7 @@ class CatalogueTest {
   @ParameterizedTest
   @MethodSource("quickKinds")
   void givenNewMaterial_whenChecked_thenItIsGoodAndSmallAndNotTheSameAgain(KeyKind kind) {
-    SecretBytes one = kind.generate(ENTROPY);
+    SecretBytes one = GeneratedKeys.of(kind);
     SecretBytes other = kind.generate(ENTROPY);
 
     kind.check(one);
@@ -100,7 +100,7 @@ class CatalogueTest {
   @ParameterizedTest
   @MethodSource("quickKinds")
   void givenMaterialForOthers_whenItComesBack_thenItIsTheSameKey(KeyKind kind) {
-    SecretBytes material = kind.generate(ENTROPY);
+    SecretBytes material = GeneratedKeys.of(kind);
 
     SecretBytes portable = kind.portable(material);
 

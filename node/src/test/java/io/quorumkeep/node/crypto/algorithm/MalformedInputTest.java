@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.algorithm;
 
+import org.junit.jupiter.api.Tag;
+import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -20,12 +22,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Changes bytes of what comes from outside, and cuts it off. Whatever a library makes of that, a
  * caller sees one exception without a cause.
  */
+@Tag("sweep")
 class MalformedInputTest {
-  private static final int ROUNDS = 200;
+  private static final int ROUNDS = Seeds.count(200);
   private static final byte[] MESSAGE = {1, 2, 3};
   private static final EntropySource ENTROPY = new SystemEntropy();
 
-  private final long seed = System.nanoTime();
+  private final long seed = Seeds.first();
   private final Random random = new Random(seed);
 
   static Stream<Scheme> quickSchemes() {
@@ -42,7 +45,7 @@ class MalformedInputTest {
   void givenChangedInput_whenUsed_thenItIsRefusedInOneWay(Scheme scheme) {
     KeyKind kind = KeyKindRegistry.of(scheme.keyLabels().iterator().next());
     SecretBytes key =
-        kind instanceof RsaKeyKind ? RsaSelfTestKey.material() : kind.generate(ENTROPY);
+        kind instanceof RsaKeyKind ? RsaSelfTestKey.material() : GeneratedKeys.of(kind);
     byte[] publicKey = kind.publicKey(key);
     if (scheme instanceof EncryptionScheme encryption) {
       byte[] nonce = ENTROPY.bytes(EncryptionScheme.NONCE_BYTES);
@@ -74,7 +77,7 @@ class MalformedInputTest {
   @ParameterizedTest
   @MethodSource("quickPairs")
   void givenChangedMaterial_whenChecked_thenItIsRefusedInOneWay(KeyKind kind) {
-    byte[] material = kind.generate(ENTROPY).lend(byte[]::clone);
+    byte[] material = GeneratedKeys.of(kind).lend(byte[]::clone);
 
     change(material, changed -> kind.check(SecretBytes.takeOwnership(changed)), false);
   }

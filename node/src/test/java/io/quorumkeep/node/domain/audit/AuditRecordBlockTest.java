@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.audit;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -57,8 +58,7 @@ class AuditRecordBlockTest {
     assertThat(AuditRecordBlock.decode(BYTES, 0, 7)).isEqualTo(RECORDS);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenRandomRecords_whenEncoded_thenTheyReadBack(long seed) {
     Random random = new Random(seed);
 

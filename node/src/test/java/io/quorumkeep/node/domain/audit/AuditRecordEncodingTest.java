@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.audit;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -69,8 +70,7 @@ class AuditRecordEncodingTest {
     assertThat(AuditRecordEncoding.decode(BYTES)).isEqualTo(RECORD);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenRandomRecords_whenEncoded_thenTheyReadBack(long seed) {
     Random random = new Random(seed);
 
@@ -93,8 +93,7 @@ class AuditRecordEncodingTest {
     assertCorrupt(Arrays.copyOf(BYTES, BYTES.length + 1));
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenAnyBytes_whenRead_thenCorruptOrTheOneFormOfThatRecord(long seed) {
     Random random = new Random(seed);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.find;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -186,9 +187,7 @@ class KeyFilterTest {
     assertThat(KeyFilter.parse("name = \"card\"", NAMESPACE).prefix()).isEqualTo("card");
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
-  @Tag("exhaustive")
+  @Sweep
   void givenPiecesInAnyOrder_whenParsed_thenReadOrRefusedButNeverFailed(long seed) {
     String[] pieces = {
       "state", "=", "!=", "ACTIVE", "AND", "labels.a", ":", "*", "\"x\"", "<=", "create_time",

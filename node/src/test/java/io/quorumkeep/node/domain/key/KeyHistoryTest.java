@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.key;
 
+import io.quorumkeep.testing.Sweep;
 import static io.quorumkeep.node.domain.key.KeyFixtures.ALICE;
 import static io.quorumkeep.node.domain.key.KeyFixtures.NAME;
 import static io.quorumkeep.node.domain.key.KeyFixtures.NOON;
@@ -32,8 +33,7 @@ class KeyHistoryTest {
   private static final int COMMANDS = 40;
   private static final EnumSet<KeyState> STAYS_COMPROMISED = EnumSet.of(COMPROMISED, DESTROYED);
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenAnyHistory_whenFolded_thenEveryAcceptedEventCanFollow(long seed) {
     Random random = new Random(seed);
 

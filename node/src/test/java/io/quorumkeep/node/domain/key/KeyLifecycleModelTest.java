@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.key;
 
+import io.quorumkeep.testing.Sweep;
 import static io.quorumkeep.node.domain.key.KeyFixtures.ALICE;
 import static io.quorumkeep.node.domain.key.KeyFixtures.NAME;
 import static io.quorumkeep.node.domain.key.KeyFixtures.NOON;
@@ -27,13 +28,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the answer is the same to the reason, and afterwards every state, date, count and deadline is. A
  * failure names its seed and all steps.
  */
-@Tag("exhaustive")
 class KeyLifecycleModelTest {
   private static final int LIVES = 2_200;
   private static final int STEPS = 60;
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenAnyLife_whenLivedByCodeAndModel_thenTheyAgreeOnAllOfIt(long seed) {
     Random random = new Random(seed);
     Set<String> seen = new TreeSet<>();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.member;
 
+import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.Rejection;
@@ -227,7 +228,7 @@ class ReconfigurationStepTest {
 
   @Test
   void givenRandomWishesAndFailures_whenFollowed_thenAMajorityStaysAndAllWishesAreMet() {
-    long seed = System.nanoTime();
+    long seed = Seeds.first();
     Random random = new Random(seed);
     three();
     for (int i = 4; i < 40; i++) {

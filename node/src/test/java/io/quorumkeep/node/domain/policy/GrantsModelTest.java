@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.policy;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.Permission;
@@ -24,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Holds the questions to {@link GrantSet} against a slow evaluator that takes the words of a grant
  * literally. A pattern means the names of a small universe that it matches as a regular expression.
  */
-@Tag("exhaustive")
 class GrantsModelTest {
   private static final int POLICIES = 150;
   private static final int QUESTIONS = 60;
@@ -44,8 +44,7 @@ class GrantsModelTest {
 
   private final Map<String, Set<String>> meanings = new HashMap<>();
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenRandomGrants_whenAsked_thenAsTheModelSays(long seed) {
     Random random = new Random(seed);
     int allowed = 0;

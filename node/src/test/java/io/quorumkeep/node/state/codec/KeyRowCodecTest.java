@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.codec;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -20,8 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class KeyRowCodecTest {
   private static final int ROUNDS = 100;
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenValue_whenWrittenByHand_thenReflectionWritesTheSameBytes(long seed) {
     RandomValues random = new RandomValues(seed);
     assertSameBytes(random, Key.class, "Key");
@@ -43,8 +43,7 @@ class KeyRowCodecTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenRowOrDamagedRow_whenReadByHand_thenReflectionReadsTheSame(long seed) {
     RandomValues random = new RandomValues(seed);
     assertSameValues(random, Key.class, StorageCodec.KEY, KeyRowReader::key);

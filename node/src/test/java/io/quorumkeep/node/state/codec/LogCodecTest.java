@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.codec;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,8 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LogCodecTest {
   private static final Instant NOW = Instant.parse("2026-03-01T12:00:00.123Z");
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenBatchesOfSeveralNodes_whenJoined_thenTheEntryHasThemInOrder(long seed) {
     RandomValues random = new RandomValues(seed);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.codec;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +12,7 @@ import com.google.protobuf.UnknownFieldSet;
 import io.quorumkeep.log.v1.Label;
 import io.quorumkeep.log.v1.RotationPolicy;
 import io.quorumkeep.node.ByteCorruption;
-import io.quorumkeep.node.Seeds;
+import io.quorumkeep.testing.Seeds;
 import io.quorumkeep.node.domain.CorruptLogException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,11 +39,12 @@ class StorageCodecTest {
   }
 
   static Stream<Arguments> kindsAndSeeds() {
-    return kinds().flatMap(kind -> Seeds.all().mapToObj(seed -> Arguments.of(kind, seed)));
+    return kinds().flatMap(kind -> Seeds.sweep(8).mapToObj(seed -> Arguments.of(kind, seed)));
   }
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("kindsAndSeeds")
+  @Tag("sweep")
   void givenValue_whenEncoded_thenItReadsBackAndProtobufWritesTheSame(StoredKind kind, long seed)
       throws InvalidProtocolBufferException {
     RandomValues random = new RandomValues(seed);
@@ -58,6 +60,7 @@ class StorageCodecTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("kindsAndSeeds")
+  @Tag("sweep")
   void givenBytes_whenDamaged_thenCorruptOrAnotherValue(StoredKind kind, long seed) {
     Object value = kind.values().apply(new RandomValues(seed));
     byte[] bytes = kind.stored().encode(value);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.audit.MerkleProofs;
@@ -34,13 +35,12 @@ import org.junit.jupiter.api.Test;
 /** The tree that apply builds, and its proofs, against the definition in RFC 6962. */
 class AuditTreeTest {
   private final StateMachineFixture node = new StateMachineFixture();
-  private final long seed = Long.getLong("quorumkeep.seed", 1);
+  private final long seed = Seeds.first();
   private final Random random = new Random(seed);
   private final List<byte[]> heads = new ArrayList<>();
   private long requests;
 
   @Test
-  @Tag("exhaustive")
   void givenEntriesOfAnySizeAndRestarts_whenTheTreeGrows_thenRootAndProofsAreThoseOfTheRfc() {
     begin(AuditTree.SINCE);
     while (size() < 4_500) {

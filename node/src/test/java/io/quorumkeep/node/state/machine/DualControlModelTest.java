@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.api.ApiRequests;
@@ -44,7 +45,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random commands, to the state machine and to {@link DualControlModel}: both say the same. */
-@Tag("exhaustive")
 class DualControlModelTest {
   private static final int ENTRIES = 4_000;
   private static final int COMMANDS_IN_AN_ENTRY = 10;
@@ -63,12 +63,7 @@ class DualControlModelTest {
     return new Principal("spiffe://example.org/" + person);
   }
 
-  static LongStream seeds() {
-    return LongStream.of(1, 2, Long.getLong("quorumkeep.seed", 4_711));
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @Sweep(3)
   void givenRandomCommands_whenEvaluated_thenAsTheModelSays(long seed) {
     Run run = new Run(new Random(seed));
     for (int i = 0; i < ENTRIES; i++) {

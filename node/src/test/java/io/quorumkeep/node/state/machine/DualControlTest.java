@@ -139,7 +139,6 @@ class DualControlTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void givenAsManyOpenProposalsAsMayBe_whenOneIsClosedOrExpires_thenThereIsRoom() {
     int ofOne = GovernanceRules.MAX_OPEN_OF_ONE;
     int people = GovernanceRules.MAX_OPEN_PROPOSALS / ofOne;

@@ -42,7 +42,6 @@ class FullTablesTest {
   private final Requests requests = new Requests();
 
   @Test
-  @Tag("exhaustive")
   void givenFullNamespace_whenAnAliasIsCreated_thenRefusedUntilOneIsDeleted() {
     begin(AliasChanged.SINCE);
     replica.apply(requests.create(KEY));
@@ -59,7 +58,6 @@ class FullTablesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {10, 11})
-  @Tag("exhaustive")
   void givenTableFullOfExpiredGrants_whenADenyComes_thenOneGivesWayFromLevel11(int level) {
     begin(level);
     CreateGrantRequest.Builder grant =

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.KeyName;
@@ -34,14 +35,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Lives as in KeyLifecycleModelTest, but through the log, the codecs and the store, several
  * commands in an entry: the outcomes, the rows and the index of deadlines are as the model says.
  */
-@Tag("exhaustive")
 class LifeOnReplicaTest {
   private static final int LIVES = 60;
   private static final int ENTRIES = 40;
   private static final int MOST_COMMANDS = 6;
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenAnyLife_whenLivedThroughTheLog_thenRowsAndDeadlinesAreAsTheModelSays(long seed) {
     Random random = new Random(seed);
     for (int life = 0; life < LIVES; life++) {

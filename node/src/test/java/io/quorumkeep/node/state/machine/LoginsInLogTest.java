@@ -80,7 +80,6 @@ class LoginsInLogTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void givenFullCluster_whenSomebodyLogsIn_thenThePrincipalWithTheMostLosesOne() {
     begin(LEVEL);
     String only = logIn(Requests.APP, 10, 1).get(0);
@@ -99,7 +98,6 @@ class LoginsInLogTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void givenFullCluster_whenSomePrincipalsHaveNoGrant_thenTheyGiveWayFirst() {
     begin(11);
     List<String> granted = logIn(Requests.ADMIN, 10, 1_000);
@@ -128,7 +126,6 @@ class LoginsInLogTest {
   }
 
   @Test
-  @Tag("exhaustive")
   void givenAsManyCredentialsAsMayBe_whenOneMoreIsAskedFor_thenRefusedAlsoAfterAStart() {
     begin(LEVEL);
     replica.apply(

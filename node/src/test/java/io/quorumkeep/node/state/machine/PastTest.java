@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import java.util.stream.LongStream;
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.Seeds;
+import io.quorumkeep.testing.Seeds;
 import io.quorumkeep.node.domain.Account;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
@@ -47,7 +49,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The past made again from events is what it was: random histories, applied one command at a time,
  * with a view of the state kept after each.
  */
-@Tag("exhaustive")
 class PastTest {
   private static final int ENTRIES = 120;
   private static final int MOST_VERSIONS = 4;
@@ -122,8 +123,7 @@ class PastTest {
         : expected.withMaterial(material);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenHistory_whenAskedForAnySequence_thenTheStateWasThat(long seed) {
     History history = new History(seed);
     HistoryReader past = new HistoryReader(history.replica.store);
@@ -136,8 +136,7 @@ class PastTest {
         });
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenHistory_whenAskedForAnyTime_thenTheStateWasThatOfTheLastRecordNotAfterIt(long seed) {
     History history = new History(seed);
     HistoryReader past = new HistoryReader(history.replica.store);
@@ -166,7 +165,7 @@ class PastTest {
   @Test
   void givenUsesOnRecord_whenAskedWhetherTheyWereAllowed_thenAsWasDecided() {
     Map<Permission, Set<String>> seen = new EnumMap<>(Permission.class);
-    Seeds.all().forEach(seed -> assertDecisionsAgain(seed, seen));
+    LongStream.range(Seeds.first(), Seeds.first() + 8).forEach(seed -> assertDecisionsAgain(seed, seen));
 
     for (Permission release : List.of(Permission.RETRIEVE_KEY, Permission.RETRIEVE_KEY_VERSION)) {
       assertThat(seen.get(release)).contains("", "PERMISSION_DENIED", "KEY_STATE_FORBIDS");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.state.machine.StateMachineFixture.LogEntry;
@@ -25,17 +26,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same log gives the same state: whoever applies it, and however often it begins again. */
-@Tag("exhaustive")
 class ReplayTest {
   private static final int ENTRIES = 250;
 
-  static LongStream seeds() {
-    return LongStream.concat(
-        LongStream.rangeClosed(1, 25), LongStream.of(Long.getLong("replay.seed", 4711)));
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Sweep(26)
   void givenHistory_whenReopenedAfterEveryEntry_thenEqualToOneThatNeverWas(long seed) {
     StateMachineFixture steady = new StateMachineFixture();
     StateMachineFixture reopened = new StateMachineFixture();
@@ -51,8 +45,7 @@ class ReplayTest {
     assertThat(reopened.outcomes).isEqualTo(steady.outcomes);
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Sweep(26)
   void givenNodesWithOtherCachesAndBatches_whenTheyApplyTheSame_thenEqual(long seed) {
     List<StateMachineFixture> nodes =
         List.of(
@@ -71,8 +64,7 @@ class ReplayTest {
     assertThat(nodes.get(3).outcomes).isEmpty();
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Sweep(26)
   void givenCrashesBetweenEntries_whenReplayedFromWhatIsLeft_thenEqual(long seed) {
     Random random = new Random(seed);
     List<LogEntry> log = RandomHistory.of(seed, ENTRIES);
@@ -109,8 +101,7 @@ class ReplayTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Sweep(26)
   void givenHistory_whenEventsAreReplayed_thenSameKeysVersionsUsesAndGrants(long seed) {
     StateMachineFixture replica = new StateMachineFixture();
     RandomHistory.of(seed, ENTRIES * 2).forEach(replica::apply);

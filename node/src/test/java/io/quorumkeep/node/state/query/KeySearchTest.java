@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.query;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.KeyName;
@@ -129,8 +130,7 @@ class KeySearchTest {
     assertThat(walk("labels.none:*", descending, 10, rows)).isEmpty();
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenAnyLimitAndPrefix_whenWalked_thenTheSameAsAllOfThemFiltered(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 10; i++) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.store;
 
+import io.quorumkeep.testing.Sweep;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -52,8 +53,7 @@ final class CachedRowsTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenRandomReadsAndWrites_whenMoreThanFits_thenNoRowIsOutOfDate(long seed) {
     Random random = new Random(seed);
     CachedRows rows = cached(SMALL);

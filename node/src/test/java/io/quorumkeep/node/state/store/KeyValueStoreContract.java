@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.store;
 
+import io.quorumkeep.testing.Sweep;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -438,8 +439,7 @@ public abstract class KeyValueStoreContract {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3, 4, 5})
+  @Sweep(5)
   void givenRandomOperations_whenDoneOnAModelToo_thenBothAgree(long seed) {
     StoreModel model = new StoreModel(seed, checkpoints());
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.grpc;
 
+import org.junit.jupiter.api.Tag;
+import io.quorumkeep.testing.Seeds;
 import static io.quorumkeep.node.transport.grpc.ApiFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,13 +21,13 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Messages that nobody would write: every one is answered, none as a failure of the node. */
+@Tag("sweep")
 class RandomMessagesTest {
-  private static final int MESSAGES = 2_000;
-  private static final long DEFAULT_SEED = 20_261_124L;
+  private static final int MESSAGES = Seeds.count(2_000);
 
   @Test
   void givenRandomMessages_whenSentToEveryMethod_thenAnsweredOrRefusedWithReason() {
-    long seed = Long.getLong("quorumkeep.seed", DEFAULT_SEED);
+    long seed = Seeds.first();
     Random random = new Random(seed);
     List<MethodDescriptor<?, ?>> methods = ApiMethods.all();
     Map<Status.Code, Integer> seen = new EnumMap<>(Status.Code.class);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http;
 
+import io.quorumkeep.testing.Seeds;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -154,7 +155,7 @@ class JsonApiAdapterTest {
 
   @Test
   void givenDamagedRequestsOfEveryMethod_whenSent_thenNoneIsAFaultOfTheServer(@TempDir Path tls) {
-    long seed = Long.getLong("quorumkeep.seed", 27);
+    long seed = Seeds.first();
     Random random = new Random(seed);
     try (HttpFixture own = HttpFixture.of(SingleNode.start(), tls)) {
       // The key that the well-formed requests are about.

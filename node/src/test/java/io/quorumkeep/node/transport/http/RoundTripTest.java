@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http;
 
+import io.quorumkeep.testing.Sweep;
 import static io.quorumkeep.node.transport.http.AllApis.KEYS;
 import static io.quorumkeep.node.transport.http.AllApis.base64;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,8 +67,7 @@ class RoundTripTest {
     apis.close();
   }
 
-  @ParameterizedTest
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenDataAtALimit_whenOneApiEncrypts_thenAllReEncryptAndDecrypt(long seed) {
     Random random = new Random(seed);
     Api maker = Api.values()[Math.floorMod(seed, 4)];
@@ -102,8 +102,7 @@ class RoundTripTest {
         .allMatch(reply -> reply.code() == 413 && reply.body().contains("at most " + LIMIT));
   }
 
-  @ParameterizedTest
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenFullBatch_whenItsResultsAreHandedBack_thenEachApiTakesThemInOneCall(long seed) {
     Random random = new Random(seed);
     int count = 1 << Math.floorMod(seed, 9);

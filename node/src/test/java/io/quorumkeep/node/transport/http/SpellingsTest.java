@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http;
 
+import io.quorumkeep.testing.Sweep;
 import static io.quorumkeep.node.transport.http.AllApis.KEYS;
 import static io.quorumkeep.node.transport.http.AllApis.base64;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -45,8 +46,7 @@ class SpellingsTest {
     apis.close();
   }
 
-  @ParameterizedTest
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenTextNearBase64_whenEncrypted_thenOnlyTheSpellingsOfTheProtocolPass(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 20; i++) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.kmip;
 
+import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -37,8 +38,7 @@ class KmipPropertiesTest {
     -31_557_014_167_219_200L
   };
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenAnyTree_whenEncoded_thenItDecodesToItselfAndNoPrefixOrExtensionDecodes(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 200; i++) {
@@ -56,8 +56,7 @@ class KmipPropertiesTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("io.quorumkeep.node.Seeds#all")
+  @Sweep
   void givenMutatedRequests_whenAnswered_thenEachGetsAResponseOrKmipsOwnError(long seed) {
     Random random = new Random(seed);
     int answered = 0;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http.aws;
 
+import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.SingleNode;
@@ -216,7 +217,7 @@ class SigV4RequestTest {
   }
 
   private static Random seeded() {
-    long seed = Long.getLong("quorumkeep.seed", System.nanoTime());
+    long seed = Seeds.first();
     System.out.println("seed " + seed);
     return new Random(seed);
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http.vault;
 
+import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.http.JsonValue;
@@ -436,7 +437,7 @@ class VaultTransitTest {
 
   @Test
   void givenMalformedRequests_whenSent_thenEachGetsAnAnswerOfVault() {
-    long seed = Long.getLong("quorumkeep.seed", new Random().nextLong());
+    long seed = Seeds.first();
     Random random = new Random(seed);
     List<String> paths =
         words(
