@@ -37,12 +37,12 @@
          because applications that were built against a checkout name them. -->
     <quorumkeep.version>0.4.0</quorumkeep.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <argLine>"@${maven.multiModuleProjectDirectory}/.mvn/test.flags" ${test.speed}</argLine>
     <!-- Most test JVMs end before Java's second compiler pays off, but for code that computes as long as RSA. -->
-    <test.compiler>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/test-compiler.json"</test.compiler>
-    <test.speed>-XX:+UseSerialGC ${test.compiler}</test.speed>
-    <!-- For modules whose tests compute for minutes. The second compiler pays off for them, if it inlines little. -->
-    <test.speed.long>-XX:+UseSerialGC -Xms1g -Xmx2g -XX:MaxInlineLevel=6 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100</test.speed.long>
+    <argLine>"@${maven.multiModuleProjectDirectory}/.mvn/test.flags" "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/test-compiler.json"</argLine>
+    <!-- "mvn verify" is the first tier. Tests with these tags belong to the second: see CONTRIBUTING.md. -->
+    <excludedGroups>slow,tools</excludedGroups>
+    <!-- Many tests provoke errors, whose log would make a passing run look broken. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- So many test classes run at a time. They share one JVM, so that Java compiles their code only once. -->
     <test.threads>1</test.threads>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -460,6 +460,14 @@
       </dependency>
     </dependencies>
   </dependencyManagement>
+  <dependencies>
+    <dependency>
+      <!-- deploy/bin/verify runs the tests of any module with it. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-console</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
   <build>
     <pluginManagement>
       <plugins>
@@ -696,19 +704,25 @@
         <version>2.9.3</version>
         <!-- One list at the top has the libraries of all modules. -->
         <inherited>false</inherited>
-        <executions>
-          <execution>
-            <goals>
-              <goal>makeAggregateBom</goal>
-            </goals>
-            <phase>package</phase>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.11.0</version>
+        <executions>
+          <execution>
+            <!-- For deploy/bin/verify, which runs tests without Maven. The file's time says when they were compiled. -->
+            <id>test-classpath</id>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <phase>package</phase>
+            <configuration>
+              <outputFile>${project.build.directory}/test.classpath</outputFile>
+              <regenerateFile>true</regenerateFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -730,7 +744,7 @@
             <param>io.quorumkeep.node.state.machine.*</param>
           </targetTests>
           <!-- A mutant that survives runs every test that reaches it, and these take seconds each. -->
-          <excludedGroups>exhaustive,slow</excludedGroups>
+          <excludedGroups>sweep,slow</excludedGroups>
           <!-- PIT starts a JVM for each class. -->
           <parseSurefireArgLine>false</parseSurefireArgLine>
           <jvmArgs>-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xmx512m</jvmArgs>
@@ -826,12 +840,26 @@
       </build>
     </profile>
     <profile>
-      <!-- The launchers' build, without static checks. -Dquick leaves out the tests, -Dquick=tests keeps them.
-           Plugins are unbound instead of skipped, so that Maven does not download them. -->
-      <id>quick</id>
+      <!-- A test that is named with -Dtest runs whatever its tier. It alone cannot reach the coverage floor. -->
+      <id>named-tests</id>
       <activation>
         <property>
-          <name>quick</name>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+        <jacoco.skip>true</jacoco.skip>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The static checks take several times as long as the compiler, so they run only with -Dchecks.
+           Plugins are unbound instead of skipped, so that Maven does not download them. -->
+      <id>without-checks</id>
+      <activation>
+        <property>
+          <name>!checks</name>
         </property>
       </activation>
       <properties>
@@ -879,22 +907,25 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The launchers' build. -Dquick leaves out the tests, -Dquick=tests keeps them. -->
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
             <executions>
               <execution>
                 <id>flatten</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.cyclonedx</groupId>
-            <artifactId>cyclonedx-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default</id>
                 <phase>none</phase>
               </execution>
             </executions>
@@ -965,6 +996,10 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
+              <execution>
+                <id>test-classpath</id>
+                <phase>none</phase>
+              </execution>
               <execution>
                 <id>s3-server</id>
                 <configuration>

@@ -9,9 +9,6 @@
   <artifactId>quorumkeep-integration-tests</artifactId>
   <description>The system from outside: scenarios on real processes, simulation and the benchmark.</description>
   <properties>
-    <!-- A tag. The tests with real clients are for "deploy/bin/verify clients", which installs them. -->
-    <scenarios.without>clients</scenarios.without>
-    <test.speed>${test.speed.long}</test.speed>
     <!-- The scripts and the vectors run beside the simulation. -->
     <test.threads>2</test.threads>
   </properties>
@@ -145,11 +142,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-console</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -188,32 +180,20 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Scenarios mostly wait for other processes. -->
-          <argLine>@{argLine} ${test.compiler}</argLine>
+          <!-- The scenario of the first tier. deploy/bin/verify runs the others. -->
+          <includes>
+            <include>**/LeaderKilledIT.java</include>
+          </includes>
+          <systemPropertyVariables>
+            <quorumkeep.cds.reuseOnly>true</quorumkeep.cds.reuseOnly>
+          </systemPropertyVariables>
         </configuration>
         <executions>
           <execution>
-            <id>alone</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <groups>alone</groups>
-              <excludedGroups>${scenarios.without}</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <id>two-at-a-time</id>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
-            <configuration>
-              <excludedGroups>alone</excludedGroups>
-              <forkCount>2</forkCount>
-              <!-- TwoBuildsIT and MembersIT take longest. By this order, short ones come last. -->
-              <runOrder>reversealphabetical</runOrder>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -241,17 +221,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/dependencies</outputDirectory>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- For deploy/bin/verify, which runs each scenario as a job of its own. -->
-            <id>test-classpath</id>
-            <goals>
-              <goal>build-classpath</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <outputFile>${project.build.directory}/test.classpath</outputFile>
             </configuration>
           </execution>
         </executions>

@@ -9,7 +9,6 @@
   <artifactId>quorumkeep-node</artifactId>
   <description>The server: keys, grants and audit as one replicated state machine behind gRPC.</description>
   <properties>
-    <test.speed>${test.speed.long}</test.speed>
     <!-- Most tests here keep one processor busy, but those of several replicas wait. -->
     <test.threads>4</test.threads>
   </properties>

@@ -1,0 +1,213 @@
+# Sourced by verify: what each job does, and which programs it needs.
+# shellcheck shell=bash disable=SC2154
+
+# This runs before the jobs, because sudo cannot ask for a password in the background.
+need_programs_of() { # JOB
+  case $1 in
+    first | static | siem | "one "* | members* | "seeds "* | mutants | readme | "demo tour") ;;
+    lint) need_npm ;;
+    packages | libraries*) need_zip ;;
+    slow_tests*) need_crypto_programs ;;
+    clients*)
+      deploy/bin/clients
+      [[ $1 != *" extra"* ]] || deploy/bin/clients extra
+      [[ $1 != *" go"* ]] || command -v go >/dev/null || die "install Go for the job \"$1\""
+      ;;
+    "scenarios console") need_browser ;;
+    "scenario "*) need_browser && need_scenario_programs ;;
+    *) need_scenario_programs ;;
+  esac
+}
+
+need_browser() {
+  { command -v chromium && command -v chromedriver; } >/dev/null ||
+    install_packages chromium chromium-driver chromium-sandbox
+}
+
+need_crypto_programs() {
+  # Programs that nobody here wrote check what the cluster encrypts and signs.
+  { command -v openssl && /usr/bin/python3 -c "import cryptography"; } >/dev/null 2>&1 ||
+    install_packages openssl python3-cryptography
+  # Others keep the root key in a PKCS#11 token.
+  command -v softhsm2-util >/dev/null || install_packages softhsm2
+}
+
+need_scenario_programs() {
+  [ -z "${has_scenario_programs:-}" ] || return 0
+  need_crypto_programs
+  need_zip
+  # A test sets the clocks of nodes.
+  compgen -G "/usr/lib/*/faketime/libfaketimeMT.so.1" >/dev/null || install_packages libfaketime
+  # Disk faults are injected by a small C library.
+  { command -v gcc >/dev/null && [ -f /usr/include/dlfcn.h ]; } || install_packages gcc libc6-dev
+  # For EvidenceIT. The cryptography of Debian has no ML-DSA.
+  need_python_packages "$root/deploy/target/evidence" integration-tests/src/test/resources/evidence/requirements.txt cryptography
+  has_scenario_programs=1
+}
+
+# Two modules are built at a time, because the tests of Raft and of the client mostly wait.
+check_first() {
+  rm -f "$tools_stamp"
+  MAVEN_OPTS="-Xms768m ${MAVEN_OPTS:-}" mvn -B -ntp --threads 2 verify "${maven_arguments[@]}"
+  # Arguments other than properties may have left modules out.
+  [[ " ${maven_arguments[*]}" = *" -"[!D]* ]] || mark_built "$tools_stamp"
+}
+
+# Error Prone runs inside the compiler, so all handwritten code is compiled again. Later jobs use these classes.
+check_static() {
+  local module
+  rm -f "$stamp" "$tools_stamp"
+  for module in $(list_modules); do
+    ! compgen -G "$module/src/*/java" >/dev/null || rm -rf "$module"/target/{classes,test-classes,test.classpath}
+  done
+  # This runs for long enough to need the optimizing compiler, which .mvn/jvm.config turns off.
+  MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:ReservedCodeCacheSize=384m ${tool_flags[*]} ${MAVEN_OPTS:-}" \
+    mvn -B -ntp --threads 2 -Dchecks -DskipTests package
+  mark_built "$tools_stamp"
+}
+
+check_lint() { deploy/bin/lint; }
+
+check_siem() { deploy/bin/siem; }
+
+# The unit tests that the first tier leaves out, and its sweeps with more seeds.
+second_tier_tags='slow|tools|sweep'
+
+has_slow_tests() { grep -rqsE "Tag\(\"($second_tier_tags)\"\)" "$1/src/test/java"; } # MODULE
+
+check_slow_tests() { # MODULE
+  [ $# = 1 ] || die 'name a module, or run "verify unit" for all'
+  maven_arguments=(-Dquorumkeep.sweep=25 "${maven_arguments[@]}")
+  # These tests compute for minutes, so the second compiler pays off.
+  # shellcheck disable=SC2034
+  case $1 in node | integration-tests) junit_flags=("${tool_flags[@]}") ;; esac
+  run_unit_tests "$1" --include-tag "$second_tier_tags"
+}
+
+check_scenario() { run_scenarios ".*\.$1"; }
+
+# The scenarios of a group run in one JVM, and share its broker, browser and cluster. A tag chooses the group,
+# or else the name does. "other" has all that remain, so a new scenario cannot be left out.
+check_scenarios() { # GROUP
+  local ordinary='!(clients | long | alone)' by_name='!(clients | long | alone | kafka | common-cluster)'
+  local console='.*\.console\..*IT' releases='.*\.(ReleasedSamples|TwoBuilds)IT'
+  local recovery='.*\.(ArchiveRestore|Backup|DamagedDisk|Erasure|Rollback|Unseal)IT' first_tier='.*\.LeaderKilledIT'
+  case ${1:-} in
+    long) run_scenarios '.*IT' --include-tag 'long & !clients' ;;
+    alone) run_scenarios '.*IT' --include-tag 'alone & !(clients | long)' ;;
+    kafka | common-cluster) run_scenarios '.*IT' --include-tag "$1 & $ordinary" ;;
+    console | releases | recovery) run_scenarios "${!1}" --include-tag "$by_name" ;;
+    other) run_scenarios '.*IT' --include-tag "$by_name" --exclude-classname "$console|$releases|$recovery|$first_tier" ;;
+    *) die "there is no group of scenarios called \"${1:-}\"" ;;
+  esac
+}
+
+# The tests of it.referee share one cluster. Those with these tags take long to install or to run.
+check_clients() { # [long] [go] [extra]
+  local tag without='ceph|stores'
+  for tag in long go extra; do [[ " $* " = *" $tag "* ]] || without+="|$tag"; done
+  run_scenarios '.*IT' --include-tag "clients & !($without)"
+}
+
+check_packages() {
+  "$root/deploy/bin/image" --no-train
+  "$root/deploy/bin/deb" --no-train
+}
+
+# Runs the pods of the chart with the image.
+check_pods() {
+  local chart=$root/deploy/target/rendered/pods.yaml
+  has_passed packages || deploy/bin/image --no-train
+  # The tests of the chart leave it there.
+  if [ ! -f "$chart" ] || [ -n "$(find "$root/deploy/helm" -newer "$chart" -print -quit)" ]; then
+    check_one HelmChartTest
+  fi
+  if [ "$(id -u)" = 0 ]; then
+    /usr/bin/python3 -c "import cryptography, yaml" 2>/dev/null || install_packages python3-cryptography python3-yaml
+    "$root/deploy/bin/pods.py" "$chart" "$root/deploy/target/quorumkeep-image.tar"
+  else
+    say "the pods of the chart were not run, because that needs root"
+  fi
+}
+
+# The home of the newest JDK, of the one in use and those in the usual place; nothing if there is none.
+newest_jdk() {
+  local home
+  for home in "${JAVA_HOME:-}" /usr/lib/jvm/*; do
+    [ ! -x "$home/bin/javac" ] || printf '%s %s\n' "$("$home/bin/javac" -version 2>&1 | cut -d ' ' -f 2)" "$home"
+  done | sort -V | tail -n 1 | cut -d ' ' -f 2-
+}
+
+check_demo() { deploy/bin/demo "$@"; }
+
+# Each version of Java takes away something that libraries used, and then no connection may work.
+check_newest_jdk() {
+  local newest
+  newest=$(newest_jdk)
+  if [ -n "$newest" ] && [ "$("$newest/bin/java" -version 2>&1)" != "$("$JAVA_HOME/bin/java" -version 2>&1)" ]; then
+    say "with the newest JDK, $newest:"
+    JAVA_HOME=$newest deploy/bin/demo
+  fi
+}
+
+# Continues the README's commands: the guide's program on the class path of earlier releases, and the topic.
+continue_getting_started() { # FOLDER
+  sed -n "/^\`\`\`java/,/^\`\`\`/{/^\`/d; s#\.quorumkeep-dev#$1/dev#; s#clients/payments#clients/admin#g; p}" \
+    docs/guides/getting-started.md >"$1/Payments.java"
+  # shellcheck disable=SC1091
+  source "$1/config/quorumkeep/client.env"
+  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp 'integration-tests/target/lib/*' "$1/Payments.java" "$QUORUMKEEP_NODES"
+  deploy/bin/quorumkeep audit verify --bootstrap-servers "$(sed -n 's/^ *kcat -b \([^ ]*\) .*/\1/p' "$1/dev.log")"
+}
+
+# The README's commands, as they stand, with settings and a cluster of their own.
+check_readme() {
+  readme_commands demo verify | sed "s# dev \(--kafka \)\?&# dev --kafka --directory $work/dev 2> >(tee $work/dev.log) \&#; s#card.key#$work/card.key#" >"$work/readme.sh"
+  declare -f continue_getting_started >>"$work/readme.sh"
+  echo "continue_getting_started '$work'" >>"$work/readme.sh"
+  XDG_CONFIG_HOME=$work/config bash -euxo pipefail "$work/readme.sh"
+  [ "$(wc -c <"$work/card.key")" = 32 ] || die "the README's retrieve wrote no key"
+}
+
+check_bench() { deploy/bin/bench --workload retrieve --keys 100 --concurrency 16 --seconds 2 --warmup 2 --json; }
+
+check_libraries() { deploy/bin/libraries "$@"; }
+
+check_storm() { deploy/bin/chaos storm --minutes "${1:-3}" --seed "$seed"; } # [MINUTES]
+
+# Runs so many seeds of the simulation, beginning with the seed of this run.
+check_seeds() { deploy/bin/sim --seeds "$seed..$((seed + $1 - 1))" "${@:2}"; } # COUNT [--disaster]
+
+# Machines that run tests have other work too. Gigabytes, exact bounds and busier callers are for a run by hand.
+check_size() { deploy/bin/chaos size --gib 0.25 --wait-factor 3 --rest-ms 200 --snapshot-every 500; }
+
+check_members() { # [PATTERN]
+  maven_arguments+=("-Dquorumkeep.cases=${1:-.}")
+  run_unit_tests raft --include-classname '.*\.(MemberChangeEnumeration|Election)Test'
+}
+
+check_ceph() {
+  deploy/bin/clients ceph
+  run_scenarios '.*\.CephIT'
+}
+
+check_stores() {
+  deploy/bin/clients python
+  deploy/bin/clients stores
+  run_scenarios '.*IT' --include-tag stores
+}
+
+# The production page for machines, with the package that deploy/bin/release has made.
+check_released_package() {
+  maven_arguments+=("-Dquorumkeep.package=$(echo "$root"/deploy/target/release/*_"$(dpkg --print-architecture)".deb)")
+  check_scenario ProductionPageIT
+}
+
+check_tool() { "deploy/bin/$1" "${@:2}"; }
+
+check_mutants() { mvn -B -ntp -Dquick=tests --projects node --also-make test-compile pitest:mutationCoverage -DfailWhenNoMutations=false; }
+
+check_all_on_newest_jdk() {
+  git clone -q . "$work/newest"
+  JAVA_HOME=$(newest_jdk) "$work/newest/deploy/bin/verify" ci
+}

@@ -1,0 +1,60 @@
+# Sourced by verify: which jobs each part of the tests has. jobs.sh explains the kinds of jobs.
+# shellcheck shell=bash disable=SC2154
+
+# Jobs begin in the order in which they are planned, so the long ones come first.
+ci_parts=(static first unit interop faults operations packaging)
+
+plan_part() { # PART
+  local each
+  case $1 in
+    static) plan_jobs static source static lint siem ;;
+    first) plan_jobs first build first ;;
+    unit)
+      plan_jobs unit cluster "slow_tests raft"
+      for each in node integration-tests $(list_modules); do
+        ! has_slow_tests "$each" || plan_jobs unit compute "slow_tests $each"
+      done
+      ;;
+    interop) plan_jobs interop cluster clients ;;
+    faults) plan_jobs faults cluster "scenarios "{kafka,recovery} ;;
+    operations)
+      plan_jobs operations cluster "scenarios "{other,console,common-cluster}
+      plan_jobs operations alone "scenarios alone"
+      ;;
+    packaging)
+      plan_jobs packaging cluster "scenarios releases" readme "demo tour"
+      plan_jobs packaging compute "libraries build" packages
+      ;;
+    ci) for each in "${ci_parts[@]}"; do plan_part "$each"; done ;;
+    rest)
+      for each in "${ci_parts[@]}"; do
+        case $each in first | interop) ;; *) plan_part "$each" ;; esac
+      done
+      [ -n "$short" ] || plan_part long
+      ;;
+    all) for each in first clients rest; do plan_part $each; done ;;
+    clients)
+      if [ -n "$short" ]; then
+        plan_jobs clients cluster "clients$client_tags"
+      else
+        plan_jobs clients cluster "clients long$client_tags" "demo clients"
+      fi
+      ;;
+    long)
+      plan_jobs long cluster "scenarios long" "demo lifecycle crypto siem operate" storm size newest_jdk bench
+      plan_jobs long compute "seeds 600"
+      plan_jobs long alone libraries pods
+      ;;
+    kubernetes) plan_jobs kubernetes alone packages pods ;;
+    ceph | stores) plan_jobs "$1" alone "$1" ;;
+    *) die "there is no part \"$1\": see verify --help" ;;
+  esac
+}
+
+plan_release() {
+  client_tags=" go extra"
+  plan_part all
+  plan_jobs release alone members ceph stores "seeds 10000" "seeds 10000 --disaster" "tool fuzz" "storm 60" \
+    "tool chaos "{failover,members,sites,archive,age} "tool siem "{recipes,opensearch,syslog-ng} \
+    "tool release" "tool release-check" released_package "tool control-plane" "tool fresh" all_on_newest_jdk mutants
+}

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How {@code deploy/bin/verify} runs jobs, and when it says that they have passed. */
+@Tag("tools")
+class VerifyTest {
+  @TempDir private Path home;
+  private LauncherSandbox machine;
+
+  @BeforeEach
+  void setUp() throws IOException {
+    machine = new LauncherSandbox(home);
+    machine.build();
+    machine.java("jvm/21", "21.0.1", "java", "javac");
+    machine.program("mvn", "echo Java version: 21.0.1");
+  }
+
+  @Test
+  void givenOnlyJdkAndMaven_whenTheFirstTierRuns_thenItPassesAndPrintsItsCost() throws Exception {
+    LauncherSandbox.Run run = verify();
+
+    assertThat(run.exitCode()).as(run.output()).isZero();
+    assertThat(run.output()).containsPattern("verify: ok.* of CPU time and [0-9]+ JVM starts");
+    assertThat(machine.calls()).anyMatch(call -> call.matches("mvn .* verify"));
+  }
+
+  @Test
+  void givenFailingTest_whenTheFirstTierRuns_thenItFails() throws Exception {
+    machine.program("mvn", "echo Java version: 21.0.1; exit 1");
+
+    LauncherSandbox.Run run = verify();
+
+    assertThat(run.exitCode()).isOne();
+    assertThat(run.output()).contains("0 passed, 1 failed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"nothing", "job nothing", "ci --short", "unit --go", "one", "release x"})
+  void givenWrongArguments_whenRun_thenNothingStarts(String arguments) throws Exception {
+    machine.file("pom.xml", "");
+
+    assertThat(verify(arguments).exitCode()).isOne();
+    assertThat(machine.calls()).isEmpty();
+  }
+
+  @Test
+  void givenFailedJob_whenTheReleaseResumes_thenOnlyItRunsAgainWithTheSameSeed() throws Exception {
+    releaseOfTwoJobs("[ $1 = b ]");
+    assertThat(verify("release").exitCode()).isOne();
+    assertThat(verify("release", "--status").output())
+        .containsPattern("NOT passed +step a")
+        .contains("passed on 11111111  step b");
+
+    machine.program("step", "");
+    LauncherSandbox.Run resumed = verify("release");
+
+    assertThat(resumed.exitCode()).as(resumed.output()).isZero();
+    assertThat(steps()).hasSize(3).last().isEqualTo(steps().get(0));
+    assertThat(steps()).allMatch(call -> call.contains("sweep=100 -Dquorumkeep.seed="));
+    assertThat(verify("release", "--status").exitCode()).isZero();
+  }
+
+  @Test
+  void givenPassedRelease_whenTheCommitChanges_thenNoResultCounts() throws Exception {
+    releaseOfTwoJobs("");
+    verify("release");
+
+    machine.program("git", "case $* in *rev-parse*) echo 22222222 ;; esac");
+    LauncherSandbox.Run status = verify("release", "--status");
+    verify("release");
+
+    assertThat(status.exitCode()).isOne();
+    assertThat(status.output()).contains("step a (last passed on 11111111)", "0 of 2 jobs");
+    assertThat(steps()).hasSize(4);
+  }
+
+  @Test
+  void givenEditDuringARelease_whenTheJobPasses_thenItDoesNotCount() throws Exception {
+    releaseOfTwoJobs("echo ' M pom.xml' >~/edits");
+
+    assertThat(verify("release").output()).contains("the checkout changed");
+    assertThat(verify("release").output()).contains("commit or stash");
+    assertThat(verify("release", "--status").output()).contains("0 of 2 jobs");
+  }
+
+  @Test
+  void givenJobThatPassedBefore_whenItIsKilled_thenItHasFailed() throws Exception {
+    assertThat(verify().exitCode()).isZero();
+    machine.program("mvn", "echo Java version: 21.0.1; [ $1 = -v ] || kill -KILL 0");
+
+    assertThat(verify().output()).contains("0 passed, 1 failed");
+  }
+
+  private void releaseOfTwoJobs(String step) throws IOException {
+    machine.program("step", step);
+    machine.program("id", "echo 0");
+    machine.program(
+        "git", "touch ~/edits; case $* in *rev-parse*) echo 11111111 ;; *) cat ~/edits ;; esac");
+    machine.file(
+        "deploy/bin/parts.sh",
+        """
+        plan_release() { plan_jobs release build "step a" "step b"; }
+        need_programs_of() { :; }
+        check_step() { step "$1" "${maven_arguments[@]}"; echo "a failure must not get here"; }
+        """);
+  }
+
+  private List<String> steps() throws IOException {
+    return machine.calls().stream().filter(call -> call.startsWith("step ")).toList();
+  }
+
+  private LauncherSandbox.Run verify(String... arguments) throws Exception {
+    String command = "verify " + String.join(" ", arguments);
+    return machine.run(Map.of(), command.strip().split(" ", -1));
+  }
+}
