@@ -263,7 +263,7 @@ public final class Node implements AutoCloseable {
     Path epochFile = config.dataDirectory().resolve("epoch");
     var audit =
         KmsSealMonitor.auditing(
-            started.commands(), () -> started.stateMachine().features().rules());
+            started.commands(), () -> started.stateMachine().features().featureLevel());
     KmsSealMonitor monitor = new KmsSealMonitor(root.kms(), root.seal(), keyring, epochFile, audit);
     metrics.watchKmsSeal(() -> !monitor.problem().isEmpty());
     if (!root.kms().isEmpty()) {

@@ -297,9 +297,12 @@ public final class Replica implements AutoCloseable {
         useSubmitter(),
         submitter,
         new KeyHandleProvider(
-            materials, ports.entropy(), this::clusterId, () -> stateMachine.features().rules()),
+            materials,
+            ports.entropy(),
+            this::clusterId,
+            () -> stateMachine.features().featureLevel()),
         calculators,
-        () -> stateMachine.features().rules(),
+        () -> stateMachine.features().featureLevel(),
         stateMachine::grants);
   }
 
@@ -322,7 +325,7 @@ public final class Replica implements AutoCloseable {
             .router(),
         submitter,
         images,
-        () -> stateMachine.features().rules(),
+        () -> stateMachine.features().featureLevel(),
         origin -> stateMachine.grants().at(ports.time().now(), origin),
         thread(ThreadRole.ARCHIVE),
         this::storeConfirmed,

@@ -4,6 +4,7 @@ package io.quorumkeep.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.ApiClient;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.KeyName;
@@ -27,7 +28,6 @@ import io.quorumkeep.node.domain.governance.GovernanceCommand;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.GuardedOperation;
 import io.quorumkeep.node.domain.key.KeyCommand;
-import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
@@ -82,7 +82,7 @@ class ErasureTest {
     await()
         .atMost(TIMEOUT)
         .until(
-            () -> replicas.all().stream().allMatch(r -> r.api().featureLevel() >= KeyTrait.SINCE));
+            () -> replicas.all().stream().allMatch(r -> Feature.KEY_TRAITS.isEnabledAt(r.api().featureLevel())));
   }
 
   @AfterEach

@@ -3,12 +3,11 @@ package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.operations.TimeMessages;
-import io.quorumkeep.node.domain.Account;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.v1.AgreeKeyRequest;
 import io.quorumkeep.v1.AgreeKeyResponse;
@@ -126,7 +125,7 @@ final class ComputationRequests {
   }
 
   SimRequest checkLeases() {
-    if (leases.isEmpty() || calls.level() < Account.SINCE) {
+    if (leases.isEmpty() || !Feature.ACCOUNTS.isEnabledAt(calls.level())) {
       return any();
     }
     Principal holder = random.pick(List.copyOf(leases.keySet()));
@@ -188,7 +187,7 @@ final class ComputationRequests {
     ByteString data = ConditionalGrantGenerator.associatedData(random);
     KeyKindModel kind = targets.kindOf(key);
     boolean namesVersion =
-        plan.broad() && calls.level() >= CommandBody.Use.EXPECTS_SINCE && random.chance(150);
+        plan.broad() && Feature.EXPECTED_VERSIONS.isEnabledAt(calls.level()) && random.chance(150);
     int version = namesVersion ? random.between(1, 3) : 0;
     Message request =
         EncryptRequest.newBuilder()

@@ -4,6 +4,7 @@ package io.quorumkeep.it.simulation;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Account;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
@@ -74,7 +75,7 @@ final class ConditionalGrantGenerator {
 
   /** Creates or revokes a grant with conditions, or changes the role that some of them have. */
   Message change(String principal, String resource, int level) {
-    boolean hasGroupsAndRoles = level >= Account.SINCE;
+    boolean hasGroupsAndRoles = Feature.ACCOUNTS.isEnabledAt(level);
     if (hasGroupsAndRoles && (created.add(ROLE) || random.chance(40))) {
       return CreateRoleRequest.newBuilder()
           .setRoleId("user")

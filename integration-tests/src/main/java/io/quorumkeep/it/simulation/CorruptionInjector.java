@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
 import io.quorumkeep.node.state.digest.CoveredRows;
 import io.quorumkeep.node.state.digest.RowDigest;
@@ -101,7 +102,7 @@ final class CorruptionInjector {
     SimNode node = leader != null && random.chance(400) ? leader : random.pick(nodes);
     if (!node.isUp()
         || node.store().willFailNextCommit()
-        || new StateReader(node.store()).features().level() < RowDigest.STORED_SINCE
+        || !Feature.STORED_ROW_DIGEST.isEnabledAt(new StateReader(node.store()).features().level())
         || !nodes.stream().allMatch(each -> each.healer().isHealthy())) {
       return;
     }

@@ -5,11 +5,10 @@ import com.google.protobuf.Message;
 import io.quorumkeep.backup.BackupArchive;
 import io.quorumkeep.backup.BackupFiles;
 import io.quorumkeep.backup.ObjectStore;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.RejectionReason;
-import io.quorumkeep.node.domain.offsite.OffsiteState;
-import io.quorumkeep.node.domain.offsite.RecoveryKeys;
 import io.quorumkeep.node.state.machine.EventReplay;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.v1.SetOffsitePolicyRequest;
@@ -120,11 +119,11 @@ final class DisasterSimulation {
                     node ->
                         node.isUp()
                             && new StateReader(node.store()).features().level()
-                                >= OffsiteState.SINCE));
+                                >= Feature.OFFSITE_POLICY.level()));
     await(
         "the recovery keys",
         () ->
-            state.features().level() < RecoveryKeys.SINCE
+            !Feature.RECOVERY_KEY_REPORTS.isEnabledAt(state.features().level())
                 || state.offsite().recoveryKeys().members().size() == nodes.size());
     startFollower();
     if (random.chance(250)) {
@@ -158,7 +157,8 @@ final class DisasterSimulation {
     int provider = random.below(4 * operations);
     int seal = random.below(10 * operations);
     // Both need what a cluster of a lower level does not have.
-    boolean hasLevel = world.truth().state().features().level() >= RecoveryKeys.SINCE;
+    boolean hasLevel =
+        Feature.RECOVERY_KEY_REPORTS.isEnabledAt(world.truth().state().features().level());
     int damage = hasLevel ? random.below(3 * operations) : -1;
     int replacement = hasLevel && !forgets ? random.below(3 * operations) : -1;
     for (int i = 0; i < operations; i++) {

@@ -3,6 +3,7 @@ package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.api.operations.TimeMessages;
 import io.quorumkeep.node.domain.KeyName;
@@ -14,7 +15,6 @@ import io.quorumkeep.node.domain.governance.GuardedOperation;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
-import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.v1.Attribute;
 import io.quorumkeep.v1.CreateGrantRequest;
@@ -194,7 +194,7 @@ final class DisasterWorkload {
 
   /** A Name that moves with each rotation, so that the index changes too. */
   private List<Attribute> nameOf(KeyName key) {
-    return committed.features().level() < VersionAttribute.SINCE
+    return !Feature.VERSION_ATTRIBUTES.isEnabledAt(committed.features().level())
         ? List.of()
         : List.of(Attribute.newBuilder().setName("Name").setValue(key.key()).build());
   }

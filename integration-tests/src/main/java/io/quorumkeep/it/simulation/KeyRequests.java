@@ -2,11 +2,11 @@
 package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.KeyCommand;
-import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -60,7 +60,7 @@ final class KeyRequests {
   }
 
   private Message update(KeyName key) {
-    if (!plan.broad() || calls.level() < KeyTrait.SINCE || random.chance(750)) {
+    if (!plan.broad() || !Feature.KEY_TRAITS.isEnabledAt(calls.level()) || random.chance(750)) {
       return ApiRequests.message(new KeyCommand.Update(key, generator.edit(), 0, ""));
     }
     UpdateKeyRequest.Builder request = UpdateKeyRequest.newBuilder();

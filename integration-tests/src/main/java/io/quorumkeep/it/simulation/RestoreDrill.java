@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.simulation;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.cluster.backup.SuccessorClusterState;
 import io.quorumkeep.node.crypto.EpochSecrets;
-import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.keys.seal.EpochStore;
@@ -72,7 +72,7 @@ final class RestoreDrill {
 
   /** At lower feature levels, a restore does not keep the names of lost keys from being reused. */
   private static boolean tracksLosses(RowReader rows) {
-    return new StateReader(rows).features().level() >= Ancestors.LOSS_SINCE;
+    return Feature.LOSS_TRACKING.isEnabledAt(new StateReader(rows).features().level());
   }
 
   /** Row by row, because a checkpoint would change what the next crash can lose. */

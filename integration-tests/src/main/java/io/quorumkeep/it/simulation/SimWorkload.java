@@ -2,7 +2,7 @@
 package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.domain.Account;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.GuardedOperation;
@@ -66,7 +66,7 @@ final class SimWorkload {
       next = draw();
     }
     // Batches and dry runs pass the gateway, which refuses members of groups at lower levels.
-    if (!plan.broad() || calls.level() < Account.SINCE) {
+    if (!plan.broad() || !Feature.ACCOUNTS.isEnabledAt(calls.level())) {
       return next;
     }
     if (next.canBeBatched() && random.chance(BATCHED_PERMILLE)) {

@@ -9,10 +9,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.cli.InProcessCli;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.api.jwt.JwtAuthenticator;
-import io.quorumkeep.node.domain.Account;
 import io.quorumkeep.node.runtime.config.IssuerSettings;
 import io.quorumkeep.node.runtime.config.JwtClaimRule;
 import io.quorumkeep.node.runtime.config.JwtGroupMapping;
@@ -234,7 +234,7 @@ class GroupAccessTest {
       throws IOException {
     api.close();
     http.close();
-    serve(SingleNode.startAt(Account.SINCE - 1));
+    serve(SingleNode.startAt(Feature.ACCOUNTS.level() - 1));
     admin("grant create ada --resource * --permission read-audit --principal " + PEOPLE + "ada");
 
     assertThat(get(jwt("ada"), "/v1/auditRecords"))

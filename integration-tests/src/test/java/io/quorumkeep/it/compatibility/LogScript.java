@@ -61,7 +61,7 @@ final class LogScript {
   record Result(SampleLog log, Set<String> stored, List<String> surprises) {}
 
   private LogScript() {
-    variables.put("LEVEL", Integer.toString(SampleReplica.RULES.featureLevel()));
+    variables.put("LEVEL", Integer.toString(SampleReplica.RULES.highestLevel()));
   }
 
   static Result run() throws IOException {

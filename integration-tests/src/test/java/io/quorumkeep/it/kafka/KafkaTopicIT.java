@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.audit.export.AuditSink;
 import io.quorumkeep.node.audit.export.AuditTrail;
 import io.quorumkeep.node.audit.export.ClusterIdFinder;
@@ -12,7 +13,6 @@ import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.audit.export.kafka.KafkaAuditSink;
 import io.quorumkeep.node.audit.export.kafka.KafkaCheckpointSink;
 import io.quorumkeep.node.audit.export.kafka.TopicClusterIdFinder;
-import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -213,7 +213,7 @@ class KafkaTopicIT {
         new AuditTrail(
             new InMemoryKeyValueStore(),
             "node-1",
-            AuditRows.DENSE_SINCE_LEVEL - 1,
+            Feature.DENSE_AUDIT_ROWS.level() - 1,
             pause.toMillis());
     ahead.append(3);
     return ahead;

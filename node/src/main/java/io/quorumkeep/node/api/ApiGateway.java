@@ -3,6 +3,7 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.common.CompletionExceptions;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.FeatureGate;
@@ -17,7 +18,6 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.credential.DualControlEligibility;
-import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.keys.material.KeyRetriever;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
@@ -190,10 +190,10 @@ public final class ApiGateway {
   /** Items fail one by one, and a node without state would refuse each for its feature level. */
   private CompletableFuture<? extends Message> compute(
       OperationDispatcher.Caller caller, ComputeRequest request) {
-    if (api.featureLevel() > Features.FIRST) {
+    if (api.featureLevel() > Feature.FIRST_LEVEL) {
       return items.answer(caller, request);
     }
-    return api.confirmLevel(Features.FIRST, caller.timeout())
+    return api.confirmLevel(Feature.FIRST_LEVEL, caller.timeout())
         .thenCompose(confirmed -> items.answer(caller, request))
         .whenComplete((response, failure) -> SecretFields.wipeAll(request));
   }
@@ -202,19 +202,19 @@ public final class ApiGateway {
   private Origin admit(Origin origin, Message request) {
     int level = api.featureLevel();
     PrincipalLengthCheck.check("your certificate", origin.principal(), level);
-    if (level >= Origin.ADAPTERS_SINCE) {
+    if (Feature.PROTOCOL_ADAPTERS.isEnabledAt(level)) {
       // The end of a certificate is the business of TLS, unless it must bound a token.
       Origin shown = request instanceof CreateTokenRequest ? origin : origin.withoutCertificate();
-      if (level < Account.SINCE) {
+      if (!Feature.ACCOUNTS.isEnabledAt(level)) {
         shown = withoutAccount(shown, level);
       }
-      return level >= Login.SIGNER_SINCE ? shown : withoutSigner(shown, request);
+      return Feature.LOGIN_SIGNERS.isEnabledAt(level) ? shown : withoutSigner(shown, request);
     }
     if (!origin.front().isEmpty()) {
       throw RequestRejectedException.of(
           ErrorCatalog.FEATURE_NOT_ENABLED,
           "requests over HTTP need feature level "
-              + Origin.ADAPTERS_SINCE
+              + Feature.PROTOCOL_ADAPTERS.level()
               + ", but the cluster is at "
               + level
               + ": upgrade all nodes, then finalize the upgrade");
@@ -227,7 +227,7 @@ public final class ApiGateway {
    */
   private static Origin withoutAccount(Origin origin, int level) {
     if (!origin.account().groups().isEmpty()) {
-      throw FeatureGate.refused("the issuer's groupsClaim", Account.SINCE, level);
+      throw FeatureGate.refused("the issuer's groupsClaim", Feature.ACCOUNTS, level);
     }
     Login login = origin.login();
     return login == null ? origin : origin.with(login.with(Account.NONE));

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
@@ -12,9 +13,6 @@ import java.util.function.UnaryOperator;
 
 /** What a ciphertext is bound to beside its key version. It decrypts only with the same values. */
 record Binding(byte[] associatedData, byte[] context) {
-
-  /** Below this feature level, other nodes could not decrypt what is bound in Vault's format. */
-  private static final int BINDS_CONTEXT_SINCE = 16;
 
   static Binding of(ByteString associatedData, ByteString context) {
     return new Binding(associatedData.toByteArray(), context.toByteArray());
@@ -44,9 +42,9 @@ record Binding(byte[] associatedData, byte[] context) {
 
   /** The same for a new ciphertext in Vault's format. */
   byte[] authenticatedWithoutHeader(KeyHandle key) {
-    return key.featureLevel() < BINDS_CONTEXT_SINCE
-        ? authenticatedByVault(key)
-        : unlessHeader(authenticated(key));
+    return Feature.BOUND_VAULT_CONTEXT.isEnabledAt(key.featureLevel())
+        ? unlessHeader(authenticated(key))
+        : authenticatedByVault(key);
   }
 
   /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -57,7 +57,7 @@ final class CallKeyUses {
   Place add(CommandBody.Use use, RequestId id) {
     KeyUseKind kind = use.kind();
     if (kind.releases()
-        || (!kind.protects() && featureLevel < OperationRegistry.SHARED_PROCESSING_SINCE)) {
+        || (!kind.protects() && !Feature.SHARED_PROCESSING_RECORDS.isEnabledAt(featureLevel))) {
       return addAlone(use, id);
     }
     Same same =

@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.ExtendedNamesCheck;
 import io.quorumkeep.node.api.operations.MethodSchema;
@@ -16,7 +17,6 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
-import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.KeyUseRules;
 import io.quorumkeep.node.domain.key.KeyUseVariant;
@@ -370,10 +370,12 @@ public final class CryptoDispatcher {
         for (CommandBody.Use asked : entry.computation().uses(request)) {
           ExtendedNamesCheck.check(asked.name(), level);
           boolean expects =
-              expected != 0 && asked.kind().protects() && level >= CommandBody.Use.EXPECTS_SINCE;
+              expected != 0
+                  && asked.kind().protects()
+                  && Feature.EXPECTED_VERSIONS.isEnabledAt(level);
           CommandBody.Use use = expects ? asked.expecting(expected) : asked;
-          use = level < KeyTrait.SINCE ? use.as(KeyUseVariant.PLAIN) : use;
-          use = level < CommandBody.Use.COUNTERPART_SINCE ? use.with("") : use;
+          use = Feature.KEY_USE_VARIANTS.isEnabledAt(level) ? use : use.as(KeyUseVariant.PLAIN);
+          use = Feature.USE_COUNTERPARTS.isEnabledAt(level) ? use : use.with("");
           CommandBody.Use told = known.lookIntoUses() ? compared(use, places.size(), known) : use;
           places.add(shared.add(told, submission.id()));
         }

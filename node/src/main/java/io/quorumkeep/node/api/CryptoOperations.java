@@ -3,6 +3,7 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.EncryptionOperations.Form;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.RequestFieldParser;
@@ -52,9 +53,6 @@ final class CryptoOperations {
   private static final int MIN_DERIVED_BYTES = 16;
   private static final int MAX_KEY_BYTES = 1_024;
 
-  /** Kubernetes stores the time in key ids, which nodes of a lower level cannot read. */
-  private static final int VERSION_TIME_SINCE = 11;
-
   private CryptoOperations() {}
 
   static void declare(CryptoDispatcher all) {
@@ -73,7 +71,7 @@ final class CryptoOperations {
           Form form = new Form(request.getDeterministic(), request.getAllowCompact());
           try {
             EncryptResponse.Builder response = EncryptResponse.newBuilder();
-            if (all.featureLevel() >= VERSION_TIME_SINCE) {
+            if (Feature.VERSION_TIMES.isEnabledAt(all.featureLevel())) {
               response.setVersionCreateTime(TimeMessages.of(key.createdAt()));
             }
             return response.setCiphertext(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -33,7 +34,7 @@ final class RefusalRecorder {
 
   /** The future never fails: the call is refused whether or not the log can be reached. */
   CompletableFuture<Void> record(RequestSubmitter.Request request, CommandBody.Refusal refusal) {
-    if (featureLevel.getAsInt() < CommandBody.Refusal.SINCE) {
+    if (!Feature.RECORDED_REFUSALS.isEnabledAt(featureLevel.getAsInt())) {
       return CompletableFuture.completedFuture(null);
     }
     return submitter

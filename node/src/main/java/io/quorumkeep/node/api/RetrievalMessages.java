@@ -4,6 +4,7 @@ package io.quorumkeep.node.api;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.rpc.Status;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.operations.AttributeOperations;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.ExtendedNamesCheck;
@@ -15,7 +16,6 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
-import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.keys.material.KeyRetriever;
 import io.quorumkeep.node.keys.material.KeyUseResult;
@@ -155,8 +155,8 @@ final class RetrievalMessages {
     if (operations != 0 || bytes != 0) {
       checkAmounts(name, operations, bytes);
     }
-    if (request.getMacSecret() && featureLevel.getAsInt() < KeyTrait.SINCE) {
-      throw FeatureGate.refused("mac_secret", KeyTrait.SINCE, featureLevel.getAsInt());
+    if (request.getMacSecret() && !Feature.KEY_TRAITS.isEnabledAt(featureLevel.getAsInt())) {
+      throw FeatureGate.refused("mac_secret", Feature.KEY_TRAITS, featureLevel.getAsInt());
     }
     return new KeyRetriever.Item(
         name, id, name.version() == 0 ? Math.max(1, operations) : 0, bytes, request.getMacSecret());

@@ -14,9 +14,6 @@ import java.util.TreeSet;
  * @param groups as the issuer names them, in ascending order
  */
 public record Account(String issuer, String subject, List<String> groups) {
-  /** From this feature level on, the log holds accounts, and grants can name groups. */
-  public static final int SINCE = 13;
-
   /** Of a caller without a JWT, or whose JWT says nothing more. */
   public static final Account NONE = new Account("", "", List.of());
 

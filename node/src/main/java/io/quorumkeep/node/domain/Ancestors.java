@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain;
 
+import io.quorumkeep.common.Feature;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,13 +13,10 @@ import java.util.stream.Stream;
  * @param clusterIds the oldest first; empty for a cluster that began with nothing
  * @param firstSequence of the audit record by which this cluster began; those before it were
  *     published by its ancestors. 0 if there were none
- * @param restores what was lost each time, the oldest first; builds before {@link #LOSS_SINCE} kept
- *     none
+ * @param restores what was lost each time, the oldest first; builds before {@link
+ *     Feature#LOSS_TRACKING} kept none
  */
 public record Ancestors(List<String> clusterIds, long firstSequence, List<Restore> restores) {
-  /** The feature level from which a cluster keeps what a restore has lost. */
-  public static final int LOSS_SINCE = 11;
-
   public static final Ancestors NONE = new Ancestors(List.of(), 0, List.of());
 
   public Ancestors {

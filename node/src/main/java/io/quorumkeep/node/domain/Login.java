@@ -26,9 +26,6 @@ public record Login(
     String rule,
     boolean ofPeople,
     Account account) {
-  /** From this feature level on, the log holds signer, rule and mark. */
-  public static final int SIGNER_SINCE = 11;
-
   /** What the names of credentials begin with. */
   public static final String CREDENTIALS = "credentials/";
 

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Origin(
     Principal principal, String source, String front, String keyExchange, @Nullable Login login) {
-  /** From this feature level on, the log holds more of an origin than principal and source. */
-  public static final int ADAPTERS_SINCE = 10;
-
   private static final int MAX_SOURCE_LENGTH = 64;
 
   public Origin {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain;
 
+import io.quorumkeep.common.Feature;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -55,91 +56,92 @@ public enum Permission {
   /** To let the cluster use what all of its members have learnt. */
   RAISE_FEATURE_LEVEL(41),
   /** Only names the entry of a share in audit records. */
-  UNSEAL(42, 3),
+  UNSEAL(42, Feature.UNSEAL_API),
   /** To seal the whole cluster at once. */
-  SEAL(43, 5),
+  SEAL(43, Feature.SEAL_COMMANDS),
   /** To let a cluster open again that was sealed by command. */
-  LIFT_SEAL(44, 5),
+  LIFT_SEAL(44, Feature.SEAL_COMMANDS),
   /** To have each node draw a new root key. */
-  ROTATE_ROOT_KEYS(45, 5),
+  ROTATE_ROOT_KEYS(45, Feature.SEAL_COMMANDS),
   /** To let a node come into the cluster. */
-  ADD_MEMBER(47, 6),
-  REMOVE_MEMBER(48, 6),
+  ADD_MEMBER(47, Feature.MEMBER_CHANGES),
+  REMOVE_MEMBER(48, Feature.MEMBER_CHANGES),
   /** To have another member lead. */
-  TRANSFER_LEADERSHIP(49, 6),
+  TRANSFER_LEADERSHIP(49, Feature.MEMBER_CHANGES),
   /** To take a copy of all state, encrypted for the recovery recipients. */
-  CREATE_BACKUP(52, 6),
+  CREATE_BACKUP(52, Feature.BACKUPS),
   /** To get the proof that one's own use of a key is on record. */
-  PROVE_USE(85, 9),
+  PROVE_USE(85, Feature.CHECKPOINTS),
   /** To create, redirect and delete the aliases of a namespace. */
-  CHANGE_ALIASES(95, 10),
-  READ_ALIASES(96, 10),
-  GENERATE_RANDOM_BYTES(60, 2),
-  ENCRYPT(61, 4),
-  DECRYPT(62, 4),
+  CHANGE_ALIASES(95, Feature.ALIASES),
+  READ_ALIASES(96, Feature.ALIASES),
+  GENERATE_RANDOM_BYTES(60, Feature.RANDOM_BYTES),
+  ENCRYPT(61, Feature.CRYPTO_SERVICE),
+  DECRYPT(62, Feature.CRYPTO_SERVICE),
   /** To have something encrypted under another key, without seeing it. */
-  RE_ENCRYPT(63, 4),
-  GENERATE_DATA_KEY(64, 4),
-  WRAP_KEY(65, 4),
-  UNWRAP_KEY(66, 4),
-  SIGN(67, 4),
-  VERIFY(68, 4),
-  GENERATE_MAC(69, 4),
-  VERIFY_MAC(70, 4),
-  DERIVE_KEY(71, 4),
-  AGREE_KEY(72, 4),
-  ENCAPSULATE(73, 4),
-  DECAPSULATE(74, 4),
-  GET_PUBLIC_KEY(75, 4),
+  RE_ENCRYPT(63, Feature.CRYPTO_SERVICE),
+  GENERATE_DATA_KEY(64, Feature.CRYPTO_SERVICE),
+  WRAP_KEY(65, Feature.CRYPTO_SERVICE),
+  UNWRAP_KEY(66, Feature.CRYPTO_SERVICE),
+  SIGN(67, Feature.CRYPTO_SERVICE),
+  VERIFY(68, Feature.CRYPTO_SERVICE),
+  GENERATE_MAC(69, Feature.CRYPTO_SERVICE),
+  VERIFY_MAC(70, Feature.CRYPTO_SERVICE),
+  DERIVE_KEY(71, Feature.CRYPTO_SERVICE),
+  AGREE_KEY(72, Feature.CRYPTO_SERVICE),
+  ENCAPSULATE(73, Feature.CRYPTO_SERVICE),
+  DECAPSULATE(74, Feature.CRYPTO_SERVICE),
+  GET_PUBLIC_KEY(75, Feature.CRYPTO_SERVICE),
   /** To bring key material along that was wrapped for a key of the cluster. */
-  IMPORT_MATERIAL(76, 4),
+  IMPORT_MATERIAL(76, Feature.CRYPTO_SERVICE),
   /** To take key material out, wrapped for somebody's public key. */
-  EXPORT_KEY(77, 4),
+  EXPORT_KEY(77, Feature.CRYPTO_SERVICE),
   /** To put the digest of a report on record. */
-  SIGN_REPORT(80, 9),
+  SIGN_REPORT(80, Feature.COMPLIANCE_EVIDENCE),
   /** To accept the duties of a key custodian, for oneself. */
-  ACCEPT_CUSTODY(81, 9),
-  END_CUSTODY(82, 9),
-  RECORD_DRILL(83, 9),
+  ACCEPT_CUSTODY(81, Feature.COMPLIANCE_EVIDENCE),
+  END_CUSTODY(82, Feature.COMPLIANCE_EVIDENCE),
+  RECORD_DRILL(83, Feature.COMPLIANCE_EVIDENCE),
   /** To have a node say what protects its root key. */
-  RECORD_ROOT_KEY(84, 9),
+  RECORD_ROOT_KEY(84, Feature.COMPLIANCE_EVIDENCE),
   /** To make, rotate and prolong credentials, and so to act as their principals. */
-  ISSUE_CREDENTIAL(90, 10),
+  ISSUE_CREDENTIAL(90, Feature.CREDENTIALS),
   /** To revoke credentials, and the tokens of others. */
-  REVOKE_CREDENTIAL(91, 10),
-  LIST_CREDENTIALS(92, 10),
+  REVOKE_CREDENTIAL(91, Feature.CREDENTIALS),
+  LIST_CREDENTIALS(92, Feature.CREDENTIALS),
   /** Only names in audit records what callers do with their own identity and tokens. */
-  LOG_IN(93, 10),
-  ACCEPT_LOSS(100, 11),
+  LOG_IN(93, Feature.CREDENTIALS),
+  ACCEPT_LOSS(100, Feature.LOSS_TRACKING),
   /** To read the encrypted log for a backup archive. */
-  READ_LOG(110, 11),
-  SET_OFFSITE_POLICY(120, 11),
+  READ_LOG(110, Feature.CONTINUOUS_BACKUP),
+  SET_OFFSITE_POLICY(120, Feature.OFFSITE_POLICY),
   /** To report what a backup archive holds. */
-  CONFIRM_OFFSITE(121, 11),
-  WAIVE_OFFSITE_POLICY(122, 11),
-  FORGET_BACKUP_ARCHIVE(123, 11),
+  CONFIRM_OFFSITE(121, Feature.OFFSITE_POLICY),
+  WAIVE_OFFSITE_POLICY(122, Feature.OFFSITE_POLICY),
+  FORGET_BACKUP_ARCHIVE(123, Feature.OFFSITE_POLICY),
   /** To create, update and delete custom roles. */
-  CHANGE_ROLES(130, 13),
+  CHANGE_ROLES(130, Feature.ROLES),
   /** To declare a namespace, and to delete that declaration. */
-  CHANGE_NAMESPACES(145, 14),
-  SET_ATTRIBUTES(150, 15),
-  REGISTER_MATERIAL(151, 15),
+  CHANGE_NAMESPACES(145, Feature.DECLARED_NAMESPACES),
+  SET_ATTRIBUTES(150, Feature.VERSION_ATTRIBUTES),
+  REGISTER_MATERIAL(151, Feature.REGISTERED_MATERIAL),
   /** To accept a gap of the production check. */
-  ACCEPT_GAP(160, 16);
+  ACCEPT_GAP(160, Feature.PRODUCTION_CHECK);
 
   /** What the first administrator of a cluster may do, until the feature level rises. */
-  public static final List<Permission> OF_THE_FIRST_LEVEL = upTo(1);
+  public static final List<Permission> OF_THE_FIRST_LEVEL = upTo(Feature.FIRST_LEVEL);
 
   private final int number;
   private final int since;
 
   Permission(int number) {
-    this(number, 1);
+    this.number = number;
+    this.since = Feature.FIRST_LEVEL;
   }
 
-  Permission(int number, int since) {
+  Permission(int number, Feature feature) {
     this.number = number;
-    this.since = since;
+    this.since = feature.level();
   }
 
   /** All that there are at a feature level. */

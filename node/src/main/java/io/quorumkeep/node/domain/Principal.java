@@ -9,9 +9,6 @@ package io.quorumkeep.node.domain;
  *     that there is one way to write each and bytes can be compared
  */
 public record Principal(String uri) {
-  /** From this feature level on, a principal may be longer than {@link #ALWAYS_ALLOWED}. */
-  public static final int LONG_SINCE = 7;
-
   /** The bytes that a principal may have at every feature level. */
   public static final int ALWAYS_ALLOWED = 255;
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain;
 
+import io.quorumkeep.common.Feature;
+
 /**
  * The form of every name that a user may choose: 1 to 63 characters of a-z, 0-9, "-", "_" and ".",
  * the first a letter or digit. Keys and namespaces may have more. Names are compared byte by byte,
@@ -9,9 +11,6 @@ package io.quorumkeep.node.domain;
 public final class ResourceId {
   /** Characters in a name. */
   public static final int MAX_LENGTH = 63;
-
-  /** From this feature level on, names and labels need not be {@link #isBasic basic}. */
-  public static final int EXTENDED_SINCE = 14;
 
   /** Stands in a namespace for the slash of a path, such as that of a Vault mount. */
   public static final char PATH_SEPARATOR = '~';
@@ -54,7 +53,10 @@ public final class ResourceId {
     return matches(id, /* capitals= */ false, PUNCTUATION);
   }
 
-  /** Whether {@code text} has a character that names may have only from {@link #EXTENDED_SINCE}. */
+  /**
+   * Whether {@code text} has a character that names may have only from {@link
+   * Feature#EXTENDED_NAMES}.
+   */
   public static boolean hasExtendedCharacter(String text) {
     return text.chars().anyMatch(c -> isCapital(c) || c == PATH_SEPARATOR);
   }

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Label;
 import io.quorumkeep.node.domain.Origin;
-import io.quorumkeep.node.domain.ResourceId;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.DecryptRequest;
@@ -61,7 +61,7 @@ class ExtendedNamesTest {
             list("labels.Name:*").build(),
             list("labels.\"name\":*").build(),
             list("name = Card").build());
-    try (SingleNode node = SingleNode.startAt(ResourceId.EXTENDED_SINCE - 1)) {
+    try (SingleNode node = SingleNode.startAt(Feature.EXTENDED_NAMES.level() - 1)) {
       long before = node.auditSequence();
 
       for (Message request : requests) {

@@ -19,6 +19,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.time.Clock;
 import java.time.Instant;
@@ -47,7 +48,9 @@ record ArchitectureRules(String root) {
     List<ArchitectureRule> rules = new ArrayList<>();
     rules.add(
         ArchitectureRule.of(
-            "the domain depends on a part of the JDK only", domain(), "domain.UsesFiles"));
+            "the domain depends only on a part of the JDK and the list of features",
+            domain(),
+            "domain.UsesFiles"));
     addDeterminism(rules);
     rules.addAll(new Layers(root).rules());
     rules.addAll(new Libraries(root).rules());
@@ -67,15 +70,16 @@ record ArchitectureRules(String root) {
         .should()
         .onlyDependOnClassesThat(
             resideInAnyPackage(
-                root + ".domain..",
-                "java.lang..",
-                "java.nio.charset",
-                "java.util",
-                "java.util.function",
-                "java.util.regex",
-                "java.util.stream",
-                "java.time..",
-                "org.jspecify.annotations"));
+                    root + ".domain..",
+                    "java.lang..",
+                    "java.nio.charset",
+                    "java.util",
+                    "java.util.function",
+                    "java.util.regex",
+                    "java.util.stream",
+                    "java.time..",
+                    "org.jspecify.annotations")
+                .or(belongToAnyOf(Feature.class)));
   }
 
   /** What runs on every node must come to the same on every node. */

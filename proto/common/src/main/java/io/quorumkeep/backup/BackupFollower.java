@@ -2,6 +2,7 @@
 package io.quorumkeep.backup;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.v1.ConfirmOffsiteRequest;
 import io.quorumkeep.v1.ConfirmOffsiteResponse;
 import java.io.IOException;
@@ -25,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class BackupFollower {
   /** Every segment lists all bases. */
   public static final int MAX_BASES = 32;
-
-  /** From this feature level on, a cluster takes reports of damage, location and recovery keys. */
-  private static final int DETAILS_SINCE = 16;
 
   private static final int MAX_REPORTED_EPOCHS = 64;
   private static final Duration TICK = Duration.ofMillis(100);
@@ -250,7 +248,7 @@ public final class BackupFollower {
     int skipped = Math.max(catalog.oldestEpoch(), catalog.epoch() - MAX_REPORTED_EPOCHS + 1);
     IntStream.rangeClosed(skipped + 1, catalog.epoch()).forEach(request::addEpochs);
     // An older cluster would refuse these fields. It only sees the mark of a damaged archive age.
-    if (shipper.featureLevel() >= DETAILS_SINCE) {
+    if (Feature.ARCHIVE_DETAILS.isEnabledAt(shipper.featureLevel())) {
       request.setDamaged(damaged).setLocation(location.name()).setLocalDisk(location.isLocalDisk());
     }
     return new Report(damaged, request);
@@ -265,7 +263,7 @@ public final class BackupFollower {
           .setLogIndex(end.index())
           .setAuditSequence(end.auditSequence())
           .setChainHead(ByteString.fromHex(end.auditHead()));
-      if (shipper.featureLevel() >= DETAILS_SINCE) {
+      if (Feature.ARCHIVE_DETAILS.isEnabledAt(shipper.featureLevel())) {
         report
             .request()
             .setBaseIndex(newestBaseIndex())

@@ -5,8 +5,8 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.common.Hashing;
-import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.v1.FeatureLevelProto;
 import io.quorumkeep.v1.OptionsProto;
 import java.io.IOException;
@@ -71,6 +71,7 @@ public final class CanonicalMessages {
    */
   private static boolean isGuessable(FieldDescriptor field) {
     return field.getOptions().getExtension(OptionsProto.secret)
-        && field.getOptions().getExtension(FeatureLevelProto.fieldSince) >= VersionAttribute.SINCE;
+        && Feature.UNHASHED_SECRET_FIELDS.isEnabledAt(
+            field.getOptions().getExtension(FeatureLevelProto.fieldSince));
   }
 }

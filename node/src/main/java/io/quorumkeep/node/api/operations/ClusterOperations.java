@@ -2,6 +2,7 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.cluster.membership.MembershipAdmin;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditDecision;
@@ -10,7 +11,6 @@ import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.member.SitePlacement;
-import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.production.NodeSetup;
 import io.quorumkeep.node.state.query.ClusterSummary;
 import io.quorumkeep.node.state.query.ClusterView;
@@ -63,7 +63,7 @@ public final class ClusterOperations {
 
   private static GetClusterStatusResponse withOffsite(
       GetClusterStatusResponse status, Dependencies deps) {
-    return status.getFeatureLevel() < OffsiteState.SINCE
+    return !Feature.OFFSITE_POLICY.isEnabledAt(status.getFeatureLevel())
         ? status
         : status.toBuilder()
             .setOffsite(OffsiteMessages.status(deps.queries().offsite(), status.getAuditSequence()))

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api.operations;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDecider;
-import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.NewVersion;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
@@ -67,7 +67,7 @@ public final class CreateKeyParser {
       throw RequestRejectedException.ofField(
           ErrorCatalog.INVALID_ARGUMENT, "first_version", "first_version needs sealed_material");
     }
-    if (!isRegistered && (!isSealed || featureLevel < KeyTrait.SINCE)) {
+    if (!isRegistered && (!isSealed || !Feature.IMPORTED_VERSIONS.isEnabledAt(featureLevel))) {
       return request;
     }
     int first = request.getFirstVersion() == 0 ? 1 : request.getFirstVersion();

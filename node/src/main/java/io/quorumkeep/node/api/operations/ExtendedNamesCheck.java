@@ -2,6 +2,7 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.ResourceId;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holds names, labels and descriptions to their limits before {@link ResourceId#EXTENDED_SINCE}:
+ * Holds names, labels and descriptions to their limits before {@link Feature#EXTENDED_NAMES}:
  * members with an older build could not read anything else in the log.
  */
 public final class ExtendedNamesCheck {
@@ -36,7 +37,7 @@ public final class ExtendedNamesCheck {
 
   /** Checks the key of a use, which may come from the header of a ciphertext. */
   public static void check(KeyName key, int level) {
-    if (level < ResourceId.EXTENDED_SINCE) {
+    if (!Feature.EXTENDED_NAMES.isEnabledAt(level)) {
       checkName(key.toString(), level);
     }
   }
@@ -44,7 +45,7 @@ public final class ExtendedNamesCheck {
   /** Checks a request. What no level accepts is left to whoever reads the request. */
   public static void check(Message request, int level) {
     // The resource of an audit query is free text.
-    if (level >= ResourceId.EXTENDED_SINCE || request instanceof ListAuditRecordsRequest) {
+    if (Feature.EXTENDED_NAMES.isEnabledAt(level) || request instanceof ListAuditRecordsRequest) {
       return;
     }
     request.getAllFields().forEach((field, value) -> checkField(field.getName(), value, level));
@@ -128,6 +129,6 @@ public final class ExtendedNamesCheck {
   }
 
   private static RequestRejectedException refused(String what, int level) {
-    return FeatureGate.refused(what, ResourceId.EXTENDED_SINCE, level);
+    return FeatureGate.refused(what, Feature.EXTENDED_NAMES, level);
   }
 }

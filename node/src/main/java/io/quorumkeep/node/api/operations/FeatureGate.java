@@ -6,11 +6,10 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.find.IndexTerm;
 import io.quorumkeep.node.domain.find.KeyFilter;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
-import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.v1.FeatureLevelProto;
 import io.quorumkeep.v1.ListKeysRequest;
 import java.util.LinkedHashMap;
@@ -23,9 +22,6 @@ import java.util.Map;
  * that a caller asks for is left out in silence, and no member meets a request that it cannot read.
  */
 public final class FeatureGate {
-  /** Filters may name the key types of this level at any level: every released build has them. */
-  private static final int ALWAYS_IN_FILTERS = 13;
-
   private static final EnumDescriptor KEY_TYPES = io.quorumkeep.v1.KeyAlgorithm.getDescriptor();
 
   private final int since;
@@ -40,7 +36,7 @@ public final class FeatureGate {
    */
   private record Type(int latest, Map<FieldDescriptor, Type> inside) {
     static Type of(Descriptor type) {
-      int latest = Features.FIRST;
+      int latest = Feature.FIRST_LEVEL;
       Map<FieldDescriptor, Type> inside = new LinkedHashMap<>();
       for (FieldDescriptor field : type.getFields()) {
         latest = Math.max(latest, field.getOptions().getExtension(FeatureLevelProto.fieldSince));
@@ -54,10 +50,6 @@ public final class FeatureGate {
       }
       return new Type(latest, inside);
     }
-
-    int highest() {
-      return inside.values().stream().mapToInt(Type::highest).reduce(latest, Math::max);
-    }
   }
 
   /**
@@ -68,11 +60,6 @@ public final class FeatureGate {
   FeatureGate(int since, Descriptor request) {
     this.since = since;
     this.request = Type.of(request);
-  }
-
-  /** The highest level that the schema of the method speaks of. */
-  int highest() {
-    return Math.max(since, request.highest());
   }
 
   /**
@@ -92,14 +79,15 @@ public final class FeatureGate {
 
   /** A filter names key types and attributes in its text, where the schema does not show them. */
   private static void checkFilter(ListKeysRequest list, int level) {
-    if (level < VersionAttribute.SINCE
+    if (!Feature.VERSION_ATTRIBUTES.isEnabledAt(level)
         && list.getFilter().contains("attributes.")
         && filterOf(list).indexed().stream().anyMatch(IndexTerm::isOfVersions)) {
-      throw refused("a filter for attributes", VersionAttribute.SINCE, level);
+      throw refused("a filter for attributes", Feature.VERSION_ATTRIBUTES, level);
     }
     for (KeyAlgorithm algorithm : KeyAlgorithm.values()) {
       int since = since(KEY_TYPES.findValueByNumber(algorithm.number()));
-      if (since > Math.max(level, ALWAYS_IN_FILTERS)
+      if (since > level
+          && Feature.GATED_KEY_TYPE_FILTERS.isEnabledAt(since)
           && list.getFilter().contains(algorithm.name())
           && filterOf(list).algorithms().contains(algorithm)) {
         throw refused("a filter for " + algorithm, since, level);
@@ -161,7 +149,11 @@ public final class FeatureGate {
   }
 
   /** The error for something that needs a higher level. */
-  public static RequestRejectedException refused(String what, int since, int level) {
+  public static RequestRejectedException refused(String what, Feature feature, int level) {
+    return refused(what, feature.level(), level);
+  }
+
+  private static RequestRejectedException refused(String what, int since, int level) {
     return RequestRejectedException.of(
         ErrorCatalog.FEATURE_NOT_ENABLED,
         what

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
@@ -39,7 +40,9 @@ public final class MethodSchema {
     var operation = method.getOptions().getExtension(OptionsProto.operation);
     Descriptor request = method.getInputType();
     this.number = operation.getNumber();
-    this.since = Math.max(1, method.getOptions().getExtension(FeatureLevelProto.methodSince));
+    this.since =
+        Math.max(
+            Feature.FIRST_LEVEL, method.getOptions().getExtension(FeatureLevelProto.methodSince));
     this.gate = new FeatureGate(since, request);
     this.audited = new AuditedFields(request);
     this.permissions =

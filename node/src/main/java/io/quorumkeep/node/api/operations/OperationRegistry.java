@@ -7,14 +7,12 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Digest;
-import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Permission;
-import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Resource;
-import io.quorumkeep.node.domain.ResourceId;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.audit.RestoreHandling;
@@ -24,7 +22,6 @@ import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.RequestReader;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyImage;
-import io.quorumkeep.node.domain.policy.Denial;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -39,25 +36,14 @@ import org.jspecify.annotations.Nullable;
  * its operations in a class of its own, such as {@link KeyOperations}.
  */
 public final class OperationRegistry implements RequestReader {
-  /** From this feature level on, items of a call that process with a key share a record too. */
-  public static final int SHARED_PROCESSING_SINCE = 5;
-
-  /** For changes of the rules that no method, field or value in the schema speaks of. */
-  private static final int HIGHEST_LEVEL_OF_RULES =
-      Collections.max(
-          List.of(
-              SHARED_PROCESSING_SINCE,
-              Principal.LONG_SINCE,
-              Denial.RECORDED_SINCE,
-              ResourceId.EXTENDED_SINCE,
-              Origin.ADAPTERS_SINCE));
-
   private static final OperationRegistry ALL = declareAll();
 
   private final Map<Descriptor, Entry<?, ?>> byRequest = new LinkedHashMap<>();
   private final Map<Integer, Entry<?, ?>> byNumber = new LinkedHashMap<>();
   private final Map<String, MethodSchema> byRecordedName = new LinkedHashMap<>();
-  private int highestLevel = HIGHEST_LEVEL_OF_RULES;
+
+  // The storm's FeatureLevelAgent lowers this field to imitate an older build.
+  private int highestLevel = Feature.highestLevel();
 
   /** An operation with its messages, and what the schema says of it. */
   public record Entry<Q extends Message, A extends Message>(
@@ -115,7 +101,6 @@ public final class OperationRegistry implements RequestReader {
       throw new IllegalArgumentException(
           "operation number " + schema.number() + " is a duplicate or invalid");
     }
-    highestLevel = Math.max(highestLevel, schema.gate().highest());
   }
 
   public static MethodDescriptor methodOf(Descriptor request) {

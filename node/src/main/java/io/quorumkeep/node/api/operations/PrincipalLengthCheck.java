@@ -2,7 +2,7 @@
 package io.quorumkeep.node.api.operations;
 
 import com.google.protobuf.Message;
-import io.quorumkeep.node.domain.Account;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
 
@@ -22,7 +22,7 @@ public final class PrincipalLengthCheck {
    */
   public static void check(String where, Principal principal, int level) {
     int length = principal.uri().length();
-    if (level < Principal.LONG_SINCE && length > Principal.ALWAYS_ALLOWED) {
+    if (!Feature.LONG_PRINCIPALS.isEnabledAt(level) && length > Principal.ALWAYS_ALLOWED) {
       throw RequestRejectedException.of(
           ErrorCatalog.FEATURE_NOT_ENABLED,
           "the SPIFFE ID in "
@@ -32,7 +32,7 @@ public final class PrincipalLengthCheck {
               + " bytes; more than "
               + Principal.ALWAYS_ALLOWED
               + " need feature level "
-              + Principal.LONG_SINCE
+              + Feature.LONG_PRINCIPALS.level()
               + ", but the cluster is at "
               + level
               + ": upgrade all nodes, then finalize the upgrade");
@@ -41,7 +41,7 @@ public final class PrincipalLengthCheck {
 
   /** Checks those that a request names. What is none is left to whoever reads the request. */
   public static void check(Message request, int level) {
-    if (level >= Account.SINCE) {
+    if (Feature.GROUP_GRANTS.isEnabledAt(level)) {
       return;
     }
     request
@@ -64,7 +64,7 @@ public final class PrincipalLengthCheck {
       return;
     }
     if (pattern.isGroup()) {
-      throw FeatureGate.refused("a group", Account.SINCE, level);
+      throw FeatureGate.refused("a group", Feature.GROUP_GRANTS, level);
     }
     check("the field " + FIELD, pattern.longest(), level);
   }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api.operations;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyEdit;
-import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.UsagePeriods;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.UpdateKeyRequest;
@@ -31,7 +31,6 @@ public final class UpdateKeyParser {
   private static final String LIMITS = "version_limits";
   private static final String COMPACT = "compact_ciphertexts";
   private static final String MANAGER = "managed_by";
-  private static final int MANAGER_SINCE = 16;
   private static final List<String> EDITABLE =
       List.of(
           LABELS,
@@ -70,11 +69,14 @@ public final class UpdateKeyParser {
   /** The schema's gate misses a field that the mask names and the request leaves empty. */
   static UpdateKeyRequest requireLevel(UpdateKeyRequest request, int level) {
     for (String path : request.getUpdateMask().getPathsList()) {
-      if (level < KeyTrait.SINCE && (path.equals(LIMITS) || path.equals(COMPACT))) {
-        throw FeatureGate.refused(path, KeyTrait.SINCE, level);
+      if (!Feature.VERSION_LIMITS.isEnabledAt(level) && path.equals(LIMITS)) {
+        throw FeatureGate.refused(path, Feature.VERSION_LIMITS, level);
       }
-      if (level < MANAGER_SINCE && path.equals(MANAGER)) {
-        throw FeatureGate.refused(path, MANAGER_SINCE, level);
+      if (!Feature.COMPACT_CIPHERTEXTS.isEnabledAt(level) && path.equals(COMPACT)) {
+        throw FeatureGate.refused(path, Feature.COMPACT_CIPHERTEXTS, level);
+      }
+      if (!Feature.KEY_AND_POLICY_MANAGERS.isEnabledAt(level) && path.equals(MANAGER)) {
+        throw FeatureGate.refused(path, Feature.KEY_AND_POLICY_MANAGERS, level);
       }
     }
     return request;

@@ -3,6 +3,7 @@ package io.quorumkeep.node.audit.checkpoint;
 
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
@@ -120,7 +121,7 @@ public final class AuditCheckpointer {
         && witnesses.check() == null
         && !materials.isSealed()
         && !state.seal().inForce()
-        && state.features().rules() >= AuditTree.SINCE
+        && Feature.CHECKPOINTS.isEnabledAt(state.features().featureLevel())
         && state.checkpoint().isOutdated(state.cluster().auditHead().sequence(), time.now())) {
       loop.await(
           signNow()

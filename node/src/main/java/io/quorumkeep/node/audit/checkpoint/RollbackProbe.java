@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.quorumkeep.audit.Checkpoint;
 import io.quorumkeep.audit.SignedNote;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.audit.witness.WitnessClient;
 import io.quorumkeep.node.audit.witness.WitnessClient.Answer;
 import io.quorumkeep.node.runtime.time.Scheduler;
@@ -138,7 +139,9 @@ final class RollbackProbe {
     if (hasSigned) {
       throw new IllegalStateException(
           "cannot sign a checkpoint to query it with; is the cluster sealed, or below feature"
-              + " level 9?");
+              + " level "
+              + Feature.CHECKPOINTS.level()
+              + "?");
     }
     hasSigned = true;
     return commands

@@ -281,7 +281,7 @@ public final class BackupArchiveReplay {
   }
 
   ParsedRequest.Change read(CommandBody.Request request) {
-    return rules.requests().read(request, rules.featureLevel()).change();
+    return rules.requests().read(request, rules.highestLevel()).change();
   }
 
   private ClusterStateMachine load(

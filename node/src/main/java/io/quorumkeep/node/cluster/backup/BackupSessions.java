@@ -182,7 +182,7 @@ public final class BackupSessions {
         facts.appliedIndex(),
         facts.auditHead().sequence(),
         HexFormat.of().formatHex(facts.auditHead().digest()),
-        state.features().rules(),
+        state.features().featureLevel(),
         epochs);
   }
 

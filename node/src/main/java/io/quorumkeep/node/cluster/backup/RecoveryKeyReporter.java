@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.cluster.backup;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.offsite.RecoveryKeys;
 import io.quorumkeep.node.runtime.time.PollingLoop;
@@ -39,7 +40,7 @@ public final class RecoveryKeyReporter {
 
   private void report() {
     RecoveryKeys.OfMember own = new RecoveryKeys.OfMember(node, keys.get());
-    if (deps.state().features().level() >= RecoveryKeys.SINCE
+    if (Feature.RECOVERY_KEY_REPORTS.isEnabledAt(deps.state().features().featureLevel())
         && !deps.state().offsite().recoveryKeys().knows(own)) {
       loop.await(
           deps.commands().submit(new CommandBody.ReportRecoveryKeys(own), TIMEOUT),

@@ -3,6 +3,7 @@ package io.quorumkeep.node.cluster.healing;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.cluster.membership.PeerMessages;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -106,7 +107,7 @@ public final class FaultReportHandler implements PeerChannel.OpenHandler {
   }
 
   private CompletableFuture<CommandOutcome> audit(CommandBody.RecordFault command) {
-    boolean supported = deps.features().get().rules() >= CommandBody.RecordFault.SINCE;
+    boolean supported = Feature.RECORDED_FAULTS.isEnabledAt(deps.features().get().featureLevel());
     return deps.commands().submit(supported ? command : InternalCommands.BARRIER, COMMIT_TIMEOUT);
   }
 

@@ -3,6 +3,7 @@ package io.quorumkeep.node.cluster.membership;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -39,16 +40,11 @@ public final class ClusterJoin {
   /** The name under which a node asks to come in. Open to all nodes of the cluster's CA. */
   public static final String METHOD = "EnterCluster";
 
-  /** The feature level with which the cluster knows members by name. */
-  private static final int SINCE = 6;
-
-  private static final int SITES_SINCE = 11;
-
   private static final Rejection TOO_EARLY =
       new Rejection(
           RejectionReason.FEATURE_NOT_ENABLED,
           "the cluster must be at feature level "
-              + SINCE
+              + Feature.MEMBER_CHANGES.level()
               + " first: quorumkeep cluster upgrade finalize");
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
@@ -171,10 +167,10 @@ public final class ClusterJoin {
   private record Verdict(@Nullable Rejection refusal, @Nullable CommandBody command) {}
 
   private Verdict judge(RaftNode known, PeerId name, Contact reported) {
-    int level = deps.features().get().rules();
-    Contact contact = level < SITES_SINCE ? reported.withoutSite() : reported;
+    int level = deps.features().get().featureLevel();
+    Contact contact = Feature.SITES.isEnabledAt(level) ? reported : reported.withoutSite();
     boolean isMember = has(known.log().status(), name);
-    if (level < SINCE) {
+    if (!Feature.MEMBER_CHANGES.isEnabledAt(level)) {
       if (isMember) {
         follow(known, name, contact);
       }

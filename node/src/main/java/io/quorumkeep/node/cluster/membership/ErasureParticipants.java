@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * blocks the other. Confined to one scheduler.
  */
 final class ErasureParticipants {
-  /** Before this feature level, the participants are fixed when the erasure starts. */
-  static final int SINCE = 11;
-
   /** Long enough for a listener to restart. */
   static final Duration GRACE_PERIOD = Duration.ofMinutes(1);
 

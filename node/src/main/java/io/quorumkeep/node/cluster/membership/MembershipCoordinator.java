@@ -2,6 +2,7 @@
 package io.quorumkeep.node.cluster.membership;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.erasure.ErasureCommand;
 import io.quorumkeep.node.domain.erasure.ErasureState;
@@ -266,7 +267,7 @@ public final class MembershipCoordinator implements MembershipAdmin {
   }
 
   private boolean canChangeParticipants() {
-    return deps.featureLevel().getAsInt() >= ErasureParticipants.SINCE;
+    return Feature.CHANGING_ERASURE_PARTICIPANTS.isEnabledAt(deps.featureLevel().getAsInt());
   }
 
   /** Returns leadership to the preferred site, once a voter there has been healthy for a while. */

@@ -49,12 +49,6 @@ public sealed interface CommandBody {
       KeyUseVariant variant,
       String counterpart)
       implements CommandBody {
-    /** From this feature level on, a use has its counterpart. */
-    public static final int COUNTERPART_SINCE = 16;
-
-    /** From this feature level on, a computation that protects may name a version. */
-    public static final int EXPECTS_SINCE = 11;
-
     public Use {
       boolean good =
           kind.protects()
@@ -163,8 +157,6 @@ public sealed interface CommandBody {
       String error,
       long allowedBy)
       implements CommandBody {
-    public static final int SINCE = 16;
-
     /** The operation of a call that a protocol adapter refused. */
     public static final String OF_ADAPTER = "PROTOCOL_CALL";
 
@@ -282,8 +274,6 @@ public sealed interface CommandBody {
   /** Audits that a replica was fenced, or has healed. Asked by nodes only. */
   record RecordFault(String node, String kind, String detail, boolean healed)
       implements CommandBody {
-    public static final int SINCE = 11;
-
     @Override
     public <R> R match(Cases<R> cases) {
       return cases.recordFault(this);
@@ -292,8 +282,6 @@ public sealed interface CommandBody {
 
   /** Audits that a node replaced its root key because a KMS key changed. Asked by nodes only. */
   record RecordRootKeyChange(String reason) implements CommandBody {
-    public static final int SINCE = 13;
-
     @Override
     public <R> R match(Cases<R> cases) {
       return cases.recordRootKeyChange(this);

@@ -17,9 +17,6 @@ import java.util.List;
  * @param stateDigest covers all events since the tree began
  */
 public record AuditTree(long firstSequence, long size, List<Digest> edge, Digest stateDigest) {
-  /** The feature level with which the tree and its checkpoints came. */
-  public static final int SINCE = 9;
-
   private static final byte[] LEAF = {0};
 
   /** Is told of each inner node when its subtree has become whole. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.checkpoint;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
@@ -68,7 +69,7 @@ public enum CheckpointKey {
 
   public static boolean isOne(KeyName name, int featureLevel) {
     return name.namespace().equals(NAMESPACE)
-        && featureLevel >= AuditTree.SINCE
+        && Feature.CHECKPOINTS.isEnabledAt(featureLevel)
         && (name.key().equals(ED25519.id) || name.key().equals(ML_DSA.id));
   }
 

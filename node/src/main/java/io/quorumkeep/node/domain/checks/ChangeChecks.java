@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.checks;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.AliasName;
 import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.KeyName;
@@ -11,7 +12,6 @@ import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
 import io.quorumkeep.node.domain.credential.CredentialKey;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.key.AliasChange;
-import io.quorumkeep.node.domain.key.AliasChanged;
 import io.quorumkeep.node.domain.key.AttributeRules;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
@@ -112,7 +112,7 @@ public record ChangeChecks(State state, OffsiteRule offsite, Instant now) {
       return EPOCH_STALE;
     }
     Rejection refusal = offsite.refusal(events);
-    if (refusal != null || state.featureLevel() < LostName.SINCE) {
+    if (refusal != null || !Feature.LOST_NAMES.isEnabledAt(state.featureLevel())) {
       return refusal;
     }
     if (events.get(0) instanceof KeyEvent.Created && state.ancestors().hasUnknownLoss()) {
@@ -217,11 +217,11 @@ public record ChangeChecks(State state, OffsiteRule offsite, Instant now) {
     boolean isFull =
         refusal == null
             && before == null
-            && state.featureLevel() >= AliasChanged.SINCE
+            && Feature.ALIAS_LIMIT.isEnabledAt(state.featureLevel())
             && state.aliasCount(asked.name().namespace()) >= AliasChange.MAX_IN_NAMESPACE;
     if (refusal == null
         && before == null
-        && state.featureLevel() >= LostName.SINCE
+        && Feature.LOST_NAMES.isEnabledAt(state.featureLevel())
         && state.ancestors().hasUnknownLoss()) {
       return KeyDecider.NAME_MAY_BE_LOST;
     }

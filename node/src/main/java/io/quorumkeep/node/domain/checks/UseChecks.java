@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.checks;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.KeyName;
@@ -23,7 +24,6 @@ import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.KeyUseRules;
 import io.quorumkeep.node.domain.key.KeyUseVariant;
 import io.quorumkeep.node.domain.key.KeyVersion;
-import io.quorumkeep.node.domain.key.KmipLifecycle;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.UsageBudget;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
@@ -157,7 +157,7 @@ public record UseChecks(State state, OffsiteRule offsite, Instant now) {
   /** A KMIP client knows a key only by one version, so it cannot follow a rotation. */
   private boolean olderVersionsProtect(Principal caller, Key key) {
     return key.attributes().versionLimits().olderVersionsProtect()
-        || (state.featureLevel() >= KmipLifecycle.SINCE
+        || (Feature.KMIP_OLDER_VERSIONS.isEnabledAt(state.featureLevel())
             && key.name().namespace().equals(KmipClients.namespaceOf(caller)));
   }
 
@@ -214,7 +214,7 @@ public record UseChecks(State state, OffsiteRule offsite, Instant now) {
             && version.state().orStricter(key.state()) == KeyState.COMPROMISED
             && grants.allow(principal, Permission.RETRIEVE_COMPROMISED_KEY, use.name().toString());
     Rejection rejection =
-        state.featureLevel() >= KmipLifecycle.SINCE
+        Feature.KMIP_LIFECYCLE.isEnabledAt(state.featureLevel())
             ? KeyUseRules.check(key, version, use.kind(), mayUseCompromised, now)
             : KeyUseRules.checkWithoutAttributes(key, version, use.kind(), mayUseCompromised, now);
     if (rejection == null && key != null) {
@@ -228,7 +228,8 @@ public record UseChecks(State state, OffsiteRule offsite, Instant now) {
     }
     Usage usage = state.usage(key.name(), version.number());
     UsageBudget budget = key.attributes().budget();
-    boolean ignoresBytes = budget.bytes() == 0 && state.featureLevel() >= Usage.SATURATES_SINCE;
+    boolean ignoresBytes =
+        budget.bytes() == 0 && Feature.SATURATING_BYTE_COUNTS.isEnabledAt(state.featureLevel());
     return budget.check(usage, use.operations(), ignoresBytes ? 0 : use.bytes());
   }
 

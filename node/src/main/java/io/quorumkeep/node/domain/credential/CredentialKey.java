@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.credential;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
@@ -43,8 +44,6 @@ public final class CredentialKey {
               + NAME
               + ", but a caller has already created a key with that name");
 
-  private static final int SINCE = 10;
-
   /** No principal has this name. */
   private static final String CREATOR = "the cluster";
 
@@ -61,7 +60,7 @@ public final class CredentialKey {
    * @param key the key of that name; null if there is none
    */
   public static boolean isIt(KeyName name, @Nullable Key key, int featureLevel) {
-    return name.equals(NAME) && featureLevel >= SINCE && !isTaken(key);
+    return name.equals(NAME) && Feature.CREDENTIALS.isEnabledAt(featureLevel) && !isTaken(key);
   }
 
   /** Whether a change is refused to every caller. */

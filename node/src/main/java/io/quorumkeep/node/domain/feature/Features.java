@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.feature;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.Resource;
@@ -17,13 +18,11 @@ import org.jspecify.annotations.Nullable;
  * applies it could do. The level rises when an administrator asks for it, and only to what every
  * member supports. It never falls.
  *
- * @param level 0 until every member has said for the first time what it supports; the rules are
- *     those of the first level then
+ * @param level as it is stored and reported, which is 0 until every member has said for the first
+ *     time what it supports. Rules read {@link #featureLevel} instead
  * @param supported by the name of the member
  */
 public record Features(int level, SortedMap<String, Integer> supported) implements Resource {
-  /** The first level: the rules that every build knows. */
-  public static final int FIRST = 1;
 
   public static final Features START = new Features(0, Collections.emptySortedMap());
 
@@ -31,9 +30,9 @@ public record Features(int level, SortedMap<String, Integer> supported) implemen
     supported = Collections.unmodifiableSortedMap(new TreeMap<>(supported));
   }
 
-  /** The level by which requests are evaluated. */
-  public int rules() {
-    return Math.max(FIRST, level);
+  /** The level by which requests are evaluated. A new cluster has the rules of the first one. */
+  public int featureLevel() {
+    return Math.max(Feature.FIRST_LEVEL, level);
   }
 
   /**

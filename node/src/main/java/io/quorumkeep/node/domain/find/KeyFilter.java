@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.find;
 
-import io.quorumkeep.node.domain.ResourceId;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import java.util.Comparator;
@@ -41,7 +41,7 @@ public final class KeyFilter {
     return FilterParser.parse(text, namespace);
   }
 
-  /** Whether it names a key or label in a way that needs {@link ResourceId#EXTENDED_SINCE}. */
+  /** Whether it names a key or label in a way that needs {@link Feature#EXTENDED_NAMES}. */
   public boolean hasExtendedName() {
     return hasExtendedName;
   }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.governance;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
-import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.GrantSet;
@@ -21,14 +21,11 @@ import io.quorumkeep.node.domain.policy.RoleSet;
  * @param grants as they were when the caller asked
  */
 public record Visibility(GrantSet grants, Principal principal, int featureLevel) {
-  /** From this feature level on, list-proposals on a namespace shows the proposals about it. */
-  private static final int SCOPED_PROPOSALS_SINCE = 16;
-
   private static final String EVERYTHING = ResourcePattern.EVERYTHING.text();
 
   /** By the rules of the first feature level. */
   public Visibility(GrantSet grants, Principal principal) {
-    this(grants, principal, Features.FIRST);
+    this(grants, principal, Feature.FIRST_LEVEL);
   }
 
   /** Whether the caller may read, even if only the parts that cannot be hidden. */
@@ -42,7 +39,7 @@ public record Visibility(GrantSet grants, Principal principal, int featureLevel)
       return !grants.allowedPatterns(principal, permission).isEmpty();
     }
     if (permission == Permission.LIST_PROPOSALS
-        && featureLevel >= SCOPED_PROPOSALS_SINCE
+        && Feature.SCOPED_PROPOSALS.isEnabledAt(featureLevel)
         && !grants.allowedPatterns(principal, permission).isEmpty()) {
       return true;
     }
@@ -72,7 +69,8 @@ public record Visibility(GrantSet grants, Principal principal, int featureLevel)
   }
 
   public boolean sees(Proposal proposal) {
-    String scope = featureLevel < SCOPED_PROPOSALS_SINCE ? EVERYTHING : proposal.action().scope();
+    String scope =
+        Feature.SCOPED_PROPOSALS.isEnabledAt(featureLevel) ? proposal.action().scope() : EVERYTHING;
     return (proposal.action().endsDeny(grants)
             && grants.allowWithoutDenies(principal, Permission.LIST_PROPOSALS, EVERYTHING))
         || grants.allow(principal, Permission.LIST_PROPOSALS, EVERYTHING)

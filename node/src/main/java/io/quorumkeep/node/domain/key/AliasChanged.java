@@ -17,7 +17,4 @@ public record AliasChanged(
     Principal principal,
     String keyId,
     String managedBy)
-    implements DomainEvent {
-  /** From this feature level on, aliases have events and a limit. */
-  public static final int SINCE = 11;
-}
+    implements DomainEvent {}

@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record KeyImage(
     byte[] content, Digest digest, Digest commitment, @Nullable WrappedMaterial dek) {
-  /** From this feature level on, a stored copy is also encrypted under the epoch secret. */
-  public static final int ENCRYPTED_SINCE = 16;
-
   /** The longest escrow copy, in bytes: the largest material and nine recipients. */
   public static final int MAX_BYTES = 64 * 1024;
 

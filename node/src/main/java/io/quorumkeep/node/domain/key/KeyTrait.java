@@ -21,9 +21,6 @@ public enum KeyTrait {
   /** A ciphertext without a header authenticates only the caller's data. From feature level 15. */
   STANDARD_AEAD(1 << 29);
 
-  /** The feature level of traits, version limits, imported versions and compact ciphertexts. */
-  public static final int SINCE = 14;
-
   static final int ALL_BITS =
       MAC_SECRET.bit
           | DERIVED.bit

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.key;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import java.time.Instant;
@@ -59,7 +60,7 @@ public final class KeyUseRules {
         : KmipLifecycle.refusal(key.algorithm(), version.attributes(), kind, now);
   }
 
-  /** As {@link #check} below the feature level {@link KmipLifecycle#SINCE}. */
+  /** As {@link #check} before {@link Feature#KMIP_LIFECYCLE}. */
   public static @Nullable Rejection checkWithoutAttributes(
       @Nullable Key key,
       @Nullable KeyVersion version,

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param isPublic whether this is of its public half, and not of its private half or secret key
  */
 public record KmipLifecycle(List<VersionAttribute> attributes, boolean isPublic) {
-  /** From this feature level on, the log enforces these restrictions. */
-  public static final int SINCE = 16;
-
   private static final Rejection PRE_ACTIVE =
       wrongState("version is PRE_ACTIVE until KMIP activates it");
   private static final Rejection DESTROYED = wrongState("this half of the key pair is DESTROYED");

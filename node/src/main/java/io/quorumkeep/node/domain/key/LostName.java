@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * parts are.
  */
 public record LostName(String namespace, String part) implements Comparable<LostName> {
-  /** From this feature level on, the log refuses what may give a lost name to other material. */
-  public static final int SINCE = 16;
-
   private static final Comparator<LostName> ORDER =
       Comparator.comparing(LostName::namespace).thenComparing(LostName::part);
 

@@ -20,9 +20,6 @@ public record Usage(
     }
   }
 
-  /** From this feature level on, a key without a byte budget is never refused for its bytes. */
-  public static final int SATURATES_SINCE = 16;
-
   public static final Usage NONE = new Usage(0, 0, 0, Instant.EPOCH, 0);
 
   /** With one release more. */

@@ -15,9 +15,6 @@ import java.util.List;
  * @param ofPublicKey whether it describes the public half of a key pair
  */
 public record VersionAttribute(String name, String value, Type type, boolean ofPublicKey) {
-  /** The feature level of attributes, their index, and secrets. */
-  public static final int SINCE = 15;
-
   /** The attribute whose values are unique in a namespace. */
   public static final String NAME = "Name";
 

@@ -32,11 +32,6 @@ public record OffsiteState(
     @Nullable Instant lastDrillAt,
     List<OffsiteMark> forgotten,
     RecoveryKeys recoveryKeys) {
-  public static final int SINCE = 11;
-
-  /** From this feature level on, an archive has a principal, and forgetting it leaves a trace. */
-  public static final int GUARDED_ARCHIVES_SINCE = 16;
-
   private static final int MAX_FORGOTTEN = 64;
 
   public static final OffsiteState NONE =

@@ -14,8 +14,6 @@ import java.util.stream.Stream;
  *     epoch's secret for it
  */
 public record RecoveryKeys(List<OfMember> members, List<String> exposed) {
-  public static final int SINCE = 16;
-
   /** The most keys of one node, or of one archive. */
   public static final int MAX = 32;
 

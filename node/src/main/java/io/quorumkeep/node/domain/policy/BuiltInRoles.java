@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.policy;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Permission;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,13 +11,13 @@ import java.util.stream.Stream;
  * a new feature level: two builds would otherwise create different grants.
  */
 public final class BuiltInRoles {
-  /** Raising the feature level to this one stores {@link #OF_LEVEL_16}. */
-  public static final int STORED_SINCE = 16;
-
   /** Marks a built-in role that is stored. No request can name such a manager. */
   static final String MANAGER = "(built in)";
 
-  /** The roles of feature level 13. They need no row, and a stored role takes their place. */
+  /**
+   * The roles that came with {@link Feature#ROLES}. They need no row, and a stored role takes their
+   * place.
+   */
   static final List<Role> ALL =
       List.of(
           role(
@@ -115,7 +116,8 @@ public final class BuiltInRoles {
               Permission.RECORD_ROOT_KEY,
               Permission.FINALIZE_DESTRUCTION));
 
-  static final List<Role> OF_LEVEL_16 =
+  /** The roles that {@link Feature#STORED_BUILT_IN_ROLES} stores. */
+  static final List<Role> STORED =
       List.of(
           stored(
               "operator",
@@ -165,11 +167,10 @@ public final class BuiltInRoles {
 
   /** What raising the feature level stores. A custom role keeps its name. */
   public static List<Role> toStore(RoleSet roles, int from, int to) {
-    return from >= STORED_SINCE || to < STORED_SINCE
+    return Feature.STORED_BUILT_IN_ROLES.isEnabledAt(from)
+            || !Feature.STORED_BUILT_IN_ROLES.isEnabledAt(to)
         ? List.of()
-        : OF_LEVEL_16.stream()
-            .filter(role -> has(role.id()) || roles.find(role.id()) == null)
-            .toList();
+        : STORED.stream().filter(role -> has(role.id()) || roles.find(role.id()) == null).toList();
   }
 
   private static List<Permission> permissionsOf(String id) {

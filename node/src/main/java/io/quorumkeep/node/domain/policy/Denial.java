@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.policy;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
@@ -17,9 +18,6 @@ import java.util.stream.Stream;
  * @param unmet a grant that would allow it, and its condition that is not met; or empty
  */
 public record Denial(Permission permission, String deny, String missing, String unmet) {
-  /** From this feature level on, audit records show it. */
-  public static final int RECORDED_SINCE = 8;
-
   /** What the caller is told if the resource could reveal something, such as a grant's scope. */
   public Rejection rejection() {
     return lacking(permission.text());
@@ -39,7 +37,7 @@ public record Denial(Permission permission, String deny, String missing, String 
 
   /** What an audit record shows at a feature level. */
   public List<Detail> details(int featureLevel) {
-    return featureLevel < RECORDED_SINCE ? List.of() : details();
+    return Feature.RECORDED_DENIALS.isEnabledAt(featureLevel) ? details() : List.of();
   }
 
   /** This text is part of the replicated state. */

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.policy;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
-import io.quorumkeep.node.domain.feature.Features;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param isAdministrator whether the caller may create grants on everything
  */
 public record GrantQuota(int featureLevel, boolean isAdministrator) {
-  /** Below this feature level, all callers share one limit, for allows and denies alike. */
-  public static final int SINCE = 16;
-
   /** The size of the table. The places beyond {@link GrantSet#MAX_GRANTS} are for denies. */
   public static final int MAX_WITH_DENIES = GrantSet.MAX_GRANTS + 2_000;
 
@@ -27,7 +24,7 @@ public record GrantQuota(int featureLevel, boolean isAdministrator) {
   public static final int SHARE = 2_000;
 
   static final GrantQuota WITHOUT_SHARES =
-      new GrantQuota(Features.FIRST, /* isAdministrator= */ true);
+      new GrantQuota(Feature.FIRST_LEVEL, /* isAdministrator= */ true);
 
   /** The last places for each effect, which only administrators get. */
   private static final int RESERVE = 1_000;
@@ -44,11 +41,15 @@ public record GrantQuota(int featureLevel, boolean isAdministrator) {
    */
   @Nullable Rejection refusal(GrantSet grants, GrantEffect effect, Principal caller, Instant now) {
     int capacity =
-        featureLevel >= SINCE && effect == GrantEffect.DENY ? MAX_WITH_DENIES : GrantSet.MAX_GRANTS;
+        Feature.GRANT_QUOTAS.isEnabledAt(featureLevel) && effect == GrantEffect.DENY
+            ? MAX_WITH_DENIES
+            : GrantSet.MAX_GRANTS;
     if (grants.size() >= capacity) {
       return full("the cluster has reached its limit of " + capacity + " grants");
     }
-    if (featureLevel < SINCE || isAdministrator || grants.size() < SHARE) {
+    if (!Feature.GRANT_QUOTAS.isEnabledAt(featureLevel)
+        || isAdministrator
+        || grants.size() < SHARE) {
       return null;
     }
     List<Grant> living =

@@ -22,9 +22,6 @@ public sealed interface PolicyEvent extends DomainEvent {
    */
   record GrantRevoked(String grantId, Instant occurredAt, String overriddenBy, String reason)
       implements PolicyEvent {
-    /** From this feature level on, a revocation says whether it overrides a manager. */
-    public static final int OVERRIDES_SINCE = 16;
-
     /** A revocation that overrides no manager. */
     public GrantRevoked(String grantId, Instant occurredAt) {
       this(grantId, occurredAt, "", "");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.policy;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
@@ -14,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The rules of grants: which event a command gives, and what the grants are after it. */
 public final class PolicyRules {
-  /** From this feature level on, an expired grant gives way to a new one. */
-  public static final int EVICTION_SINCE = 11;
-
   private static final Rejection EXISTS =
       new Rejection(RejectionReason.GRANT_ALREADY_EXISTS, "a grant with this name already exists");
 
@@ -71,7 +69,7 @@ public final class PolicyRules {
     }
     PolicyCommand.Revoke revoke = (PolicyCommand.Revoke) command;
     boolean overrides =
-        quota.featureLevel() >= PolicyEvent.GrantRevoked.OVERRIDES_SINCE
+        Feature.MANAGER_OVERRIDES.isEnabledAt(quota.featureLevel())
             && !grant.managedBy().isEmpty()
             && !grant.managedBy().equals(revoke.managedBy());
     return accepted(

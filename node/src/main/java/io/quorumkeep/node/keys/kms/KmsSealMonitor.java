@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.keys.kms;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.batch.CommandBody.RecordRootKeyChange;
 import io.quorumkeep.node.keys.seal.EpochFileException;
 import io.quorumkeep.node.keys.seal.EpochKeyring;
@@ -70,7 +71,7 @@ public final class KmsSealMonitor {
             .barrier()
             .thenCompose(
                 caughtUp ->
-                    featureLevel.getAsInt() < RecordRootKeyChange.SINCE
+                    !Feature.RECORDED_ROOT_KEY_CHANGES.isEnabledAt(featureLevel.getAsInt())
                         ? CompletableFuture.completedFuture(caughtUp)
                         : commands.submit(new RecordRootKeyChange(reason), COMMIT_TIMEOUT));
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.keys.material;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EscrowPayload;
@@ -67,7 +68,7 @@ public final class EscrowCopyFactory {
               content,
               new Digest(Hashing.sha256(content)),
               new Digest(EscrowPayload.commitment(payload)));
-      return state.features().rules() < KeyImage.ENCRYPTED_SINCE
+      return !Feature.ENCRYPTED_ESCROW_COPIES.isEnabledAt(state.features().featureLevel())
           ? plain
           : materials.encrypt(name, plain);
     } catch (UnwrapException e) {

@@ -69,7 +69,7 @@ public record OperationBindings(
         .bind(
             KeyOperations.group(),
             new KeyOperations.Dependencies(
-                materials, queries, () -> stateMachine.features().rules()))
+                materials, queries, () -> stateMachine.features().featureLevel()))
         .bind(AttributeOperations.group(), queries)
         .bind(AliasOperations.group(), queries)
         .bind(NamespaceOperations.group(), queries)

@@ -137,7 +137,7 @@ public record ReplicaServiceFactory(
             commands,
             stateMachine::membership,
             stateMachine::erasure,
-            () -> stateMachine.features().rules(),
+            () -> stateMachine.features().featureLevel(),
             serving,
             materials::isSealed,
             place.scales(),
@@ -243,7 +243,7 @@ public record ReplicaServiceFactory(
     return new FeatureLevelAnnouncer(
         () ->
             new CommandBody.SupportFeatureLevel(
-                settings.node(), settings.rules().featureLevel(), members.names()),
+                settings.node(), settings.rules().highestLevel(), members.names()),
         thread(ThreadRole.FORMATION),
         commands,
         stateMachine::features);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.digest;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.state.store.KeyValueStore;
@@ -27,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  * for 256 bits, and 2^90 here. The hash has no key, because sealed nodes apply the log too.
  */
 public final class RowDigest {
-  /** From this feature level on, the store holds its digest. Older builds would not update it. */
-  public static final int STORED_SINCE = 11;
-
   private static final int BYTES = 256;
   private static final int BLOCK_BYTES = 64;
   private static final VarHandle INTS =
@@ -111,7 +109,8 @@ public final class RowDigest {
 
   /** Neither removing the digest nor lowering the stored level turns the check off. */
   static boolean isExpectedIn(RowReader rows) {
-    return stored(rows) != null || new StateReader(rows).features().level() >= STORED_SINCE;
+    return stored(rows) != null
+        || Feature.STORED_ROW_DIGEST.isEnabledAt(new StateReader(rows).features().featureLevel());
   }
 
   static ReplicaFaultException mismatch(String subject) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.digest;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowReader;
@@ -15,8 +16,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the row digest of a live store up to date. Below {@link RowDigest#STORED_SINCE} the digest
- * exists only in memory. So peers can already compare it, and raising the level needs no scan.
+ * Keeps the row digest of a live store up to date. Below {@link Feature#STORED_ROW_DIGEST} the
+ * digest exists only in memory. So peers can already compare it, and raising the level needs no
+ * scan.
  *
  * <p>The apply thread loads and writes. Any thread may read and verify.
  */
@@ -91,7 +93,7 @@ public final class RowDigestTracker {
    * @param featureLevel of the cluster after this batch
    */
   public KeyValueStore.Batch begin(int featureLevel) {
-    return new TrackedBatch(store.begin(), featureLevel >= RowDigest.STORED_SINCE);
+    return new TrackedBatch(store.begin(), Feature.STORED_ROW_DIGEST.isEnabledAt(featureLevel));
   }
 
   /**

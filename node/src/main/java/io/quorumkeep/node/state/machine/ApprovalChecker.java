@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Account;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
@@ -39,9 +40,6 @@ import org.jspecify.annotations.Nullable;
  * its proposal used up, under the same audit record and in the same write.
  */
 final class ApprovalChecker {
-  /** From this feature level on, a record names the approvals that no longer counted. */
-  private static final int LAPSED_RECORDED_SINCE = 9;
-
   private final WorkingState state;
   private final EntryWriteSet writes;
 
@@ -172,7 +170,7 @@ final class ApprovalChecker {
     }
     Detail all = new Detail("approved_by", approvers(proposal, who -> true));
     String lapsed = approvers(proposal, mayStillApprove(proposal.action()).negate());
-    return lapsed.isEmpty() || state.features().rules() < LAPSED_RECORDED_SINCE
+    return lapsed.isEmpty() || !Feature.RECORDED_LAPSED_APPROVALS.isEnabledAt(state.featureLevel())
         ? List.of(all)
         : List.of(all, new Detail("lapsed_approvals", lapsed));
   }

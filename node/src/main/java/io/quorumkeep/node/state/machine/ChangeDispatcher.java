@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
@@ -22,7 +23,6 @@ import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDecision;
 import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyVersion;
-import io.quorumkeep.node.domain.key.KmipLifecycle;
 import io.quorumkeep.node.domain.key.LostName;
 import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.member.Membership;
@@ -55,8 +55,6 @@ record ChangeDispatcher(
     LongSupplier anotherRecord)
     implements ParsedRequest.Cases<Verdict> {
 
-  private static final int AWS_FREEZE_SINCE = 11;
-
   @Override
   public Verdict changeKey(ParsedRequest.ChangeKey change) {
     KeyCommand asked = change.command();
@@ -77,7 +75,7 @@ record ChangeDispatcher(
     List<KeyEvent> events = ((KeyDecision.Accepted) decision).events();
     KeyVersion version = state.versionOf(state.key(asked.name()), asked.version());
     List<Detail> details = new ArrayList<>(AuditDetails.ofAttributes(version, events));
-    if (state.featureLevel() >= KmipLifecycle.SINCE) {
+    if (Feature.RECORDED_KMIP_LIFECYCLE.isEnabledAt(state.featureLevel())) {
       details.addAll(AuditDetails.ofLifecycle(version, events));
     }
     return new Verdict(
@@ -99,7 +97,7 @@ record ChangeDispatcher(
 
   /** AWS freezes a key that is pending deletion. Its adapter cannot see that without GET_KEY. */
   private boolean isAwsEdit(KeyCommand asked) {
-    return state.features().rules() >= AWS_FREEZE_SINCE
+    return Feature.AWS_DELETION_FREEZE.isEnabledAt(state.featureLevel())
         && logins.origin().front().equals("aws")
         && (asked instanceof KeyCommand.Suspend
             || asked instanceof KeyCommand.Reactivate
@@ -129,7 +127,7 @@ record ChangeDispatcher(
       }
     }
     Rejection refusal = checks().refusal(asked);
-    boolean hasEvents = state.features().rules() >= AliasChanged.SINCE;
+    boolean hasEvents = Feature.ALIAS_EVENTS.isEnabledAt(state.featureLevel());
     return refusal != null
         ? Verdict.refused(refusal)
         : Verdict.accepted(
@@ -334,7 +332,7 @@ record ChangeDispatcher(
   @Override
   public Verdict search(ParsedRequest.Search search) {
     Verdict read = read(ParsedRequest.Read.FREE);
-    if (read.rejection() != null || state.featureLevel() < LostName.SINCE) {
+    if (read.rejection() != null || !Feature.LOST_NAMES.isEnabledAt(state.featureLevel())) {
       return read;
     }
     List<Detail> details = new ArrayList<>(AuditDetails.ofSearch(search.attributes()));
@@ -396,6 +394,6 @@ record ChangeDispatcher(
 
   private Verdict notPermitted(Permission permission, String named) {
     Denial denial = grants.denial(principal, permission, named);
-    return Verdict.refused(denial.rejectionOn(named), denial.details(state.features().rules()));
+    return Verdict.refused(denial.rejectionOn(named), denial.details(state.featureLevel()));
   }
 }

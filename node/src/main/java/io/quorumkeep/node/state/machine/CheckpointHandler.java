@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.Permission;
@@ -10,7 +11,6 @@ import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
-import io.quorumkeep.node.domain.checkpoint.AuditTree;
 import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
 import io.quorumkeep.node.domain.checkpoint.CheckpointToSign;
 import io.quorumkeep.node.domain.checks.UseChecks;
@@ -43,7 +43,7 @@ final class CheckpointHandler {
 
   /** A refusal leaves no record: the node asks repeatedly. */
   CommandOutcome evaluate(Command command, CommandBody.SignCheckpoint sign) {
-    if (state.features().rules() < AuditTree.SINCE) {
+    if (!Feature.CHECKPOINTS.isEnabledAt(state.featureLevel())) {
       return CommandOutcome.rejected(0, TOO_EARLY);
     }
     if (state.seal().inForce()) {

@@ -85,16 +85,16 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
    * What this build evaluates by. It is the same on every node.
    *
    * @param requests reads requests of the public API
-   * @param featureLevel the highest that this build supports
+   * @param highestLevel the highest feature level that this build supports
    * @param recentUses uses as recent as so many audit records are counted in memory only, and are
    *     counted again after a start
    */
-  public record Rules(Sha256 sha256, RequestReader requests, int featureLevel, long recentUses) {
+  public record Rules(Sha256 sha256, RequestReader requests, int highestLevel, long recentUses) {
     private static final long USUAL_RECENT_USES = 50_000;
 
     /** The rules of real clusters. */
-    public Rules(Sha256 sha256, RequestReader requests, int featureLevel) {
-      this(sha256, requests, featureLevel, USUAL_RECENT_USES);
+    public Rules(Sha256 sha256, RequestReader requests, int highestLevel) {
+      this(sha256, requests, highestLevel, USUAL_RECENT_USES);
     }
   }
 
@@ -168,12 +168,12 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   }
 
   private void requireSupported(Features now) {
-    if (now.level() > rules.featureLevel()) {
+    if (now.level() > rules.highestLevel()) {
       throw new IllegalStateException(
           "the cluster is at feature level "
               + now.level()
               + ", and this build supports "
-              + rules.featureLevel()
+              + rules.highestLevel()
               + ": install a newer build of Quorumkeep on this node");
     }
   }
@@ -281,7 +281,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
         }
       }
       writes.commit(
-          store, () -> digest.begin(state.features().level()), expiry, seen, capacity.audit());
+          store, () -> digest.begin(state.featureLevel()), expiry, seen, capacity.audit());
     } catch (StoreException | CorruptLogException e) {
       throw e;
     } catch (RuntimeException e) {
@@ -331,7 +331,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   @Override
   public void verify(Path checkpoint) {
     try (KeyValueStore.View received = store.view(checkpoint)) {
-      if (new StateReader(received).features().level() <= rules.featureLevel()) {
+      if (new StateReader(received).features().level() <= rules.highestLevel()) {
         digest.verifySnapshot(received);
       }
     }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
-import io.quorumkeep.node.domain.batch.AppliedState;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
@@ -68,7 +68,7 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
   CommandOutcome evaluate(Command next) {
     command = next;
     CommandOutcome outcome = next.body().match(this);
-    if (state.features().rules() >= AppliedState.CONFIRMED_SINCE) {
+    if (Feature.CONFIRMED_OUTCOMES.isEnabledAt(state.featureLevel())) {
       state.outcomes().add(outcome);
     }
     return outcome;

@@ -192,7 +192,7 @@ final class EntryWriteSet {
             requestClock);
     try (CachedRows.Batch batch = state.batch(begin.get())) {
       keys.write(batch);
-      state.uses().write(batch, head.sequence(), state.features().rules());
+      state.uses().write(batch, head.sequence(), state.featureLevel());
       state.aliases().write(batch);
       state.namespaces().write(batch);
       grants.write(batch);
@@ -224,7 +224,7 @@ final class EntryWriteSet {
 
   private void writeRecords(KeyValueStore.Batch batch) {
     if (!records.isEmpty()) {
-      byte[] row = AuditRows.encode(headBefore, records, state.features().rules());
+      byte[] row = AuditRows.encode(headBefore, records, state.featureLevel());
       auditRowBytes = row.length;
       batch.put(Table.AUDIT, RowKeys.sequence(headBefore.sequence() + 1), row);
     }

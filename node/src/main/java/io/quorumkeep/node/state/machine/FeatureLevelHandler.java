@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.policy.BuiltInRoles;
@@ -17,12 +18,6 @@ import java.util.function.LongSupplier;
  * of all permissions on everything get those that came with the new level.
  */
 final class FeatureLevelHandler {
-  /** The level with which this rule came. Nothing of the kind happens at lower levels. */
-  private static final int SINCE = 4;
-
-  /** From this level on, whoever was denied everything stays so. */
-  private static final int DENIES_SINCE = 16;
-
   /** The events of one record are numbered in a byte, and the roles need a few. */
   private static final int GRANTS_PER_RECORD = 120;
 
@@ -36,7 +31,8 @@ final class FeatureLevelHandler {
 
   /** Whether grants may change with the level, so that it needs an audit record. */
   static boolean concernsGrants(Features before, Features after) {
-    return after.level() != before.level() && after.level() >= SINCE;
+    return after.level() != before.level()
+        && Feature.GROWING_GRANTS.isEnabledAt(after.featureLevel());
   }
 
   /**
@@ -54,11 +50,17 @@ final class FeatureLevelHandler {
     }
     List<Grant> growing =
         state.grants().all().stream()
-            .filter(grant -> grant.effect() == GrantEffect.ALLOW || next.level() >= DENIES_SINCE)
-            .filter(grant -> isOfEverything(grant, before.rules()))
+            .filter(
+                grant ->
+                    grant.effect() == GrantEffect.ALLOW
+                        || Feature.GROWING_DENIES.isEnabledAt(next.featureLevel()))
+            .filter(grant -> isOfEverything(grant, before.featureLevel()))
             .toList();
     // Builds that know only lower levels write one record.
-    int perRecord = next.level() < DENIES_SINCE ? Integer.MAX_VALUE : GRANTS_PER_RECORD;
+    int perRecord =
+        Feature.SPLIT_LEVEL_RECORDS.isEnabledAt(next.featureLevel())
+            ? GRANTS_PER_RECORD
+            : Integer.MAX_VALUE;
     int events = extend(growing.stream().limit(perRecord).toList(), sequence, next.level());
     for (Role role : BuiltInRoles.toStore(state.grants().roles(), before.level(), next.level())) {
       writes
@@ -89,6 +91,7 @@ final class FeatureLevelHandler {
     return grant.role().isEmpty()
         && grant.resource().equals(ResourcePattern.EVERYTHING)
         && grant.permissions().containsAll(Permission.OF_THE_FIRST_LEVEL)
-        && (level < SINCE || grant.permissions().containsAll(Permission.upTo(level)));
+        && (!Feature.GROWING_GRANTS.isEnabledAt(level)
+            || grant.permissions().containsAll(Permission.upTo(level)));
   }
 }

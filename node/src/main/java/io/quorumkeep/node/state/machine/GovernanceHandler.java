@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Account;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
@@ -13,7 +14,6 @@ import io.quorumkeep.node.domain.governance.GovernanceRules.Situation;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.NamespacePolicy;
 import io.quorumkeep.node.domain.governance.Proposal;
-import io.quorumkeep.node.domain.policy.BuiltInRoles;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import java.util.List;
@@ -135,7 +135,7 @@ record GovernanceHandler(
           default -> null;
         };
     return own != null
-        && state.featureLevel() >= BuiltInRoles.STORED_SINCE
+        && Feature.OFFSITE_PROPOSALS.isEnabledAt(state.featureLevel())
         && grants().allow(principal, own, action.scope())
         && grants().denial(principal, Permission.CREATE_PROPOSAL, action.scope()).deny().isEmpty();
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.governance.ApprovalStatus;
@@ -40,7 +41,7 @@ record GrantHandler(
       return Verdict.refused(refused.rejection());
     }
     Grant expired =
-        state.features().rules() < PolicyRules.EVICTION_SINCE
+        !Feature.EXPIRED_GRANT_EVICTION.isEnabledAt(state.featureLevel())
             ? null
             : PolicyRules.givingWay(grants, asked, work.now());
     PolicyRules.Decision decision =

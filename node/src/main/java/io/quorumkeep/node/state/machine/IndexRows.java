@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.find.IndexTerm;
@@ -104,7 +105,7 @@ final class IndexRows {
 
   /** Writes the changes. They are collected at every level, because this entry may raise it. */
   void write(KeyValueStore.Batch batch) {
-    if (state.features().rules() < VersionAttribute.SINCE) {
+    if (!Feature.KEY_INDEX.isEnabledAt(state.featureLevel())) {
       return;
     }
     if (!state.isIndexComplete()) {

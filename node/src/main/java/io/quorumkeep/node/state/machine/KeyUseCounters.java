@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.AuditRecord;
@@ -36,9 +37,6 @@ import org.jspecify.annotations.Nullable;
 final class KeyUseCounters {
   /** As many more records are read after a start than need be, at most. That does no harm. */
   private static final long MAX_MARGIN = 1_000;
-
-  /** Older builds write every count at once, and all members must have the same rows. */
-  private static final int LATE_SINCE_LEVEL = 6;
 
   private final KeyValueStore store;
   private final StateReader rows;
@@ -140,7 +138,7 @@ final class KeyUseCounters {
    * @param level the feature level of the cluster
    */
   void write(KeyValueStore.Batch batch, long head, int level) {
-    long due = level < LATE_SINCE_LEVEL ? head : head - recent;
+    long due = Feature.DEFERRED_USE_COUNTS.isEnabledAt(level) ? head - recent : head;
     while (!oldest.isEmpty() && oldest.element().firstUnsaved <= due) {
       Count count = oldest.remove();
       VersionId id = count.version;

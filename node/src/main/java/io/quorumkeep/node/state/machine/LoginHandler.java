@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Permission;
@@ -33,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 record LoginHandler(WorkingState state, EntryWriteSet work, GrantSet grants, Origin origin) {
   private static final String EVERYTHING = ResourcePattern.EVERYTHING.text();
   private static final int MAX_RECORDED_IDS = 100;
-  private static final int FAIR_EVICTION_SINCE = 11;
   private static final int MAX_GENERATIONS = 8;
 
   /**
@@ -81,7 +81,7 @@ record LoginHandler(WorkingState state, EntryWriteSet work, GrantSet grants, Ori
     if (!state.logins().holds(login, work.now())) {
       return LoginLookup.ENDED;
     }
-    if (state.features().rules() >= Login.SIGNER_SINCE
+    if (Feature.DUAL_CONTROL_BY_PEOPLE.isEnabledAt(state.featureLevel())
         && DualControlEligibility.bars(login, asked.subject().permission())) {
       return DualControlEligibility.NO_PERSON;
     }
@@ -143,7 +143,7 @@ record LoginHandler(WorkingState state, EntryWriteSet work, GrantSet grants, Ori
 
   private Verdict add(LoginToken made) {
     LoginIndex logins = state.logins();
-    boolean isFair = state.features().rules() >= FAIR_EVICTION_SINCE;
+    boolean isFair = Feature.FAIR_TOKEN_EVICTION.isEnabledAt(state.featureLevel());
     List<LoginToken> evicted = logins.givingWay(made, work.now(), isFair ? state.grants() : null);
     if (evicted == null) {
       return Verdict.refused(NO_ROOM);

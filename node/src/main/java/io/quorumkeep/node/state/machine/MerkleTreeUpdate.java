@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.ChainHead;
@@ -31,7 +32,7 @@ final class MerkleTreeUpdate {
 
   /** A record was written. The first one at the feature level of the tree begins it. */
   void record(ChainHead after) {
-    if (state.features().rules() >= AuditTree.SINCE) {
+    if (Feature.CHECKPOINTS.isEnabledAt(state.featureLevel())) {
       if (state.tree() == null) {
         state.put(AuditTree.beginningWith(after.sequence()));
       }

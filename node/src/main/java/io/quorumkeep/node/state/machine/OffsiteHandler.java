@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
@@ -113,7 +114,7 @@ record OffsiteHandler(
   }
 
   private boolean guardsArchives() {
-    return state.featureLevel() >= OffsiteState.GUARDED_ARCHIVES_SINCE;
+    return Feature.GUARDED_ARCHIVES.isEnabledAt(state.featureLevel());
   }
 
   private boolean isInPolicy(String copy) {

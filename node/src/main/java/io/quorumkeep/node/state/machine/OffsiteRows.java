@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.audit.AuditRecord.Detail;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.checkpoint.CheckpointKey;
@@ -53,7 +54,7 @@ final class OffsiteRows {
 
   /** Makes new material wait. The cluster's own keys protect no data, and must not stop. */
   void arrived(long sequence, KeyEvent event, @Nullable Key keyBefore) {
-    int level = state.features().rules();
+    int level = state.featureLevel();
     if (state.offsite().hasPolicy()
         && event.material() != null
         && !CheckpointKey.isOne(event.name(), level)
@@ -68,7 +69,7 @@ final class OffsiteRows {
 
   /** Notes an accepted request. Those with events need no case here. */
   void accepted(ParsedRequest request) {
-    if (state.features().rules() < OffsiteState.SINCE) {
+    if (!Feature.OFFSITE_POLICY.isEnabledAt(state.featureLevel())) {
       return;
     }
     switch (request.subject().permission()) {

@@ -58,7 +58,7 @@ final class RequestHandler {
             ? null
             : IdempotencyKey.of(hashes.of(principal), command.requestId());
     RequestResult earlier = key == null ? null : writes.request(key);
-    ParsedRequest asked = reader.read(request, state.features().rules());
+    ParsedRequest asked = reader.read(request, state.featureLevel());
     GrantSet grants = state.grants().at(writes.now(), command.origin());
     LoginHandler logins = new LoginHandler(state, writes, grants, command.origin());
     // This is not remembered: the same request may come again with a login that holds.

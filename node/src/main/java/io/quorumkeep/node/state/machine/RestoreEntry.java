@@ -2,7 +2,7 @@
 package io.quorumkeep.node.state.machine;
 
 import io.quorumkeep.audit.RecordedGroups;
-import io.quorumkeep.node.domain.Ancestors;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
@@ -16,7 +16,6 @@ import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDeadline;
-import io.quorumkeep.node.domain.key.LostName;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.state.codec.AccountDetails;
 import io.quorumkeep.node.state.codec.ClusterFacts;
@@ -227,8 +226,9 @@ public final class RestoreEntry {
             0,
             planned == null ? List.of() : details(state.facts(), clusterId, planned));
     // Older builds would neither hold, skip nor reserve, so they must not join.
-    int level = lost.names().isEmpty() ? Ancestors.LOSS_SINCE : LostName.SINCE;
-    if (state.features().level() < level) {
+    Feature needed = lost.names().isEmpty() ? Feature.LOSS_TRACKING : Feature.LOST_NAMES;
+    if (!needed.isEnabledAt(state.featureLevel())) {
+      int level = needed.level();
       List<Detail> levels =
           List.of(
               new Detail("level", Integer.toString(level)),

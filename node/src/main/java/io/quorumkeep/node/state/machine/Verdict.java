@@ -74,7 +74,7 @@ record Verdict(
   /** The grants refuse it. The record says why, after the other details. */
   static Verdict notPermitted(WorkingState state, Denial denial, List<Detail> details) {
     List<Detail> all = new ArrayList<>(details);
-    all.addAll(denial.details(state.features().rules()));
+    all.addAll(denial.details(state.featureLevel()));
     return refused(denial.rejection(), all);
   }
 

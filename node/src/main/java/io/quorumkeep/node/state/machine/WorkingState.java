@@ -216,7 +216,7 @@ final class WorkingState implements UseChecks.State {
 
   @Override
   public int featureLevel() {
-    return features.rules();
+    return features.featureLevel();
   }
 
   void put(Features next) {

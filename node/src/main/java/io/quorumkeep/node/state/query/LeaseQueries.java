@@ -58,7 +58,11 @@ public final class LeaseQueries {
     UseChecks checks =
         new UseChecks(
             new LeaseState(
-                state, grants.get(), state.features().rules(), state.seal(), state.ancestors()),
+                state,
+                grants.get(),
+                state.features().featureLevel(),
+                state.seal(),
+                state.ancestors()),
             offsite.get(),
             now);
     List<Long> valid = new ArrayList<>();

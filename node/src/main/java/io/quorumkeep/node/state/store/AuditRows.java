@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.store;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.AuditRecord;
@@ -26,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * before it.
  */
 public final class AuditRows {
-  /** The first feature level at which rows have format 2. */
-  public static final int DENSE_SINCE_LEVEL = 6;
-
   private static final int CANONICAL = 1;
   private static final int DENSE = 2;
   private static final int DIGEST_BYTES = 32;
@@ -46,7 +44,7 @@ public final class AuditRows {
     if (records.isEmpty()) {
       throw new IllegalArgumentException("a row has at least one record");
     }
-    boolean dense = level >= DENSE_SINCE_LEVEL;
+    boolean dense = Feature.DENSE_AUDIT_ROWS.isEnabledAt(level);
     byte[] body = dense ? AuditRecordBlock.encode(records) : canonical(records);
     return ByteBuffer.allocate(HEADER_BYTES + body.length)
         .put((byte) (dense ? DENSE : CANONICAL))

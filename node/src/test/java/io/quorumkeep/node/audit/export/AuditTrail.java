@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.audit.export;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.Sha256;
 import io.quorumkeep.node.domain.audit.AuditDecision;
@@ -47,7 +48,7 @@ public final class AuditTrail {
 
   /** A trail in {@code store}; trails with different nodes have different histories. */
   public AuditTrail(KeyValueStore store, String node) {
-    this(store, node, AuditRows.DENSE_SINCE_LEVEL - 1, 1_001);
+    this(store, node, Feature.DENSE_AUDIT_ROWS.level() - 1, 1_001);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.quorumkeep.backup.BackupDescription;
 import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.backup.BackupFiles;
 import io.quorumkeep.backup.DirectoryFolder;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.crypto.EpochSecrets;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SystemEntropy;
@@ -163,7 +164,7 @@ class BackupSessionsTest {
 
   @Test
   void givenChangedRow_whenBackedUp_thenTheBackupIsNeverCompleted() {
-    Features features = Features.START.at(RowDigest.STORED_SINCE);
+    Features features = Features.START.at(Feature.STORED_ROW_DIGEST.level());
     put(Table.FEATURES, RowKeys.single(), StorageCodec.FEATURES.encode(features));
     RowDigest.rewrite(store);
     assertThat(parts(backups.begin().join().name(), backups)).isNotEmpty();

@@ -3,6 +3,7 @@ package io.quorumkeep.node.domain.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import java.util.List;
@@ -23,7 +24,7 @@ class FeaturesTest {
     Features two = Features.START.supporting("a", 3, MEMBERS).supporting("b", 2, MEMBERS);
 
     assertThat(two.level()).isZero();
-    assertThat(two.rules()).isEqualTo(Features.FIRST);
+    assertThat(two.featureLevel()).isEqualTo(Feature.FIRST_LEVEL);
     assertThat(two.supporting("c", 4, MEMBERS).level()).isEqualTo(2);
   }
 
@@ -39,7 +40,7 @@ class FeaturesTest {
     Features all = upgraded.supporting("c", 2, MEMBERS);
     assertThat(all.level()).isEqualTo(1);
     assertThat(all.refusal(2, MEMBERS)).isNull();
-    assertThat(all.at(2).rules()).isEqualTo(2);
+    assertThat(all.at(2).featureLevel()).isEqualTo(2);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static io.quorumkeep.node.domain.policy.GrantEffect.ALLOW;
 import static io.quorumkeep.node.domain.policy.GrantEffect.DENY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import java.time.Instant;
@@ -16,9 +17,9 @@ class GrantQuotaTest {
   private static final Principal OWNER = new Principal("spiffe://example.org/owner");
   private static final Principal OTHER = new Principal("spiffe://example.org/other");
   private static final GrantQuota DELEGATED =
-      new GrantQuota(GrantQuota.SINCE, /* isAdministrator= */ false);
+      new GrantQuota(Feature.GRANT_QUOTAS.level(), /* isAdministrator= */ false);
   private static final GrantQuota ADMINISTRATOR =
-      new GrantQuota(GrantQuota.SINCE, /* isAdministrator= */ true);
+      new GrantQuota(Feature.GRANT_QUOTAS.level(), /* isAdministrator= */ true);
 
   @Test
   void givenCallerWhoUsedItsShare_whenGrantsAreCreated_thenOnlyItsAllowsAreRefused() {

@@ -30,11 +30,11 @@ class RoleRulesTest {
       throws IOException {
     String guide = Files.readString(Path.of("../docs/guides/roles.md"));
 
-    assertThat(RoleSet.of(BuiltInRoles.OF_LEVEL_16).all())
+    assertThat(RoleSet.of(BuiltInRoles.STORED).all())
         .allSatisfy(role -> assertThat(guide).contains(row(role)));
     assertThat(digest(BuiltInRoles.ALL))
         .isEqualTo("8b34d36e1b4bfa38d5b2a40a2a5366a6a4bd1e63bca09ba02fb303bc1af8887e");
-    assertThat(digest(BuiltInRoles.OF_LEVEL_16))
+    assertThat(digest(BuiltInRoles.STORED))
         .isEqualTo("9f45d8ce8546a6a88eb6cad5e471bd28f9162ae8be6fe59c0cc3e1385d56dbd7");
   }
 

@@ -3,6 +3,7 @@ package io.quorumkeep.node.state.digest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.runtime.time.ManualScheduler;
 import io.quorumkeep.node.runtime.time.ThreadScheduler;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
@@ -54,7 +55,7 @@ class RowDigestTest {
 
   @Test
   void givenRowsWrittenTwiceInABatch_whenTwoThreadsScan_thenTheyFindTheTrackedDigest() {
-    try (KeyValueStore.Batch batch = tracker.begin(RowDigest.STORED_SINCE)) {
+    try (KeyValueStore.Batch batch = tracker.begin(Feature.STORED_ROW_DIGEST.level())) {
       batch.put(Table.KEYS, RowKeys.sequence(1), new byte[1]);
       batch.delete(Table.KEYS, RowKeys.sequence(1));
       batch.delete(Table.KEYS, RowKeys.sequence(2));
@@ -76,7 +77,7 @@ class RowDigestTest {
     thread.runFor(INTO_FIRST_PASS);
     assertThat(scrubber.age()).isEqualTo(INTO_FIRST_PASS);
 
-    putLastRow(tracker.begin(RowDigest.STORED_SINCE), 1);
+    putLastRow(tracker.begin(Feature.STORED_ROW_DIGEST.level()), 1);
     thread.runFor(PASS);
 
     assertThat(faults).isEmpty();
@@ -102,7 +103,7 @@ class RowDigestTest {
   void givenChangedRow_whenScrubbed_thenReportedOnceEvenIfOverwritten(boolean overwritten) {
     putLastRow(store.begin(), 1);
     if (overwritten) {
-      putLastRow(tracker.begin(RowDigest.STORED_SINCE), 2);
+      putLastRow(tracker.begin(Feature.STORED_ROW_DIGEST.level()), 2);
     }
 
     thread.runFor(PASS.multipliedBy(3));

@@ -5,6 +5,7 @@ import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.audit.MerkleProofs;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.common.Hashing;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.domain.KeyName;
@@ -42,7 +43,7 @@ class AuditTreeTest {
 
   @Test
   void givenEntriesOfAnySizeAndRestarts_whenTheTreeGrows_thenRootAndProofsAreThoseOfTheRfc() {
-    begin(AuditTree.SINCE);
+    begin(Feature.CHECKPOINTS.level());
     while (size() < 4_500) {
       refusedUses(1 + random.nextInt(size() < 40 ? 3 : 700));
       if (random.nextBoolean()) {
@@ -78,7 +79,7 @@ class AuditTreeTest {
 
   @Test
   void givenOldRecordsAreDeleted_whenTheRestIsProved_thenItLeadsToTheSameRoot() {
-    begin(AuditTree.SINCE);
+    begin(Feature.CHECKPOINTS.level());
     node.retain(new AuditRetention(Duration.ofDays(1), 1_500, () -> Long.MAX_VALUE));
     while (size() < 5_000) {
       refusedUses(250);
@@ -99,7 +100,7 @@ class AuditTreeTest {
   /** An older build that applies the same log must come to the same rows. */
   @Test
   void givenLowerFeatureLevel_whenRecordsAreWritten_thenThereIsNoTreeAndNoCheckpoint() {
-    begin(AuditTree.SINCE - 1);
+    begin(Feature.CHECKPOINTS.level() - 1);
     node.one(command(new CommandBody.Use(new KeyName("pay", "card"), 0)));
 
     CommandOutcome signed = node.one(command(new CommandBody.SignCheckpoint(null, null)));

@@ -4,6 +4,7 @@ package io.quorumkeep.node.state.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
@@ -11,7 +12,6 @@ import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.AliasChange;
-import io.quorumkeep.node.domain.key.AliasChanged;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
@@ -43,7 +43,7 @@ class FullTablesTest {
 
   @Test
   void givenFullNamespace_whenAnAliasIsCreated_thenRefusedUntilOneIsDeleted() {
-    begin(AliasChanged.SINCE);
+    begin(Feature.ALIAS_LIMIT.level());
     replica.apply(requests.create(KEY));
     replica.apply(
         IntStream.range(0, AliasChange.MAX_IN_NAMESPACE).mapToObj(i -> alias("a" + i)).toList());

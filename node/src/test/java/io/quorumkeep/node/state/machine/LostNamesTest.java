@@ -5,6 +5,7 @@ import static io.quorumkeep.node.domain.RejectionReason.INVALID_ARGUMENT;
 import static io.quorumkeep.node.domain.RejectionReason.LOSS_NOT_ACCEPTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.key.LostName;
@@ -47,7 +48,7 @@ class LostNamesTest extends RestoreFixture {
 
   @Test
   void givenLostRekey_whenRestored_thenTheNameDoesNotLeadToTheOlderMaterial() {
-    raiseTo(LostName.SINCE);
+    raiseTo(Feature.LOST_NAMES.level());
     beforeBackup(admin("SetAttributes name: '$KEY/versions/1'" + named("master") + named("kept")));
     afterBackup(
         admin(
@@ -67,7 +68,7 @@ class LostNamesTest extends RestoreFixture {
 
   @Test
   void givenUnknownLoss_whenAnyNameIsCreatedOrAnythingIsSought_thenRefusedUntilTheLossIsAccepted() {
-    raiseTo(LostName.SINCE);
+    raiseTo(Feature.LOST_NAMES.level());
     beforeBackup(admin("SetAttributes name: '$KEY/versions/1'" + named("master")));
     List<String> refused =
         List.of(
@@ -104,7 +105,7 @@ class LostNamesTest extends RestoreFixture {
 
   @Test
   void givenLockedKeyThatWasExportableAfterTheBackup_whenRestored_thenItsHistorySaysSo() {
-    raiseTo(LostName.SINCE);
+    raiseTo(Feature.LOST_NAMES.level());
     KeyName locked = new KeyName("payments", "locked");
     beforeBackup(
         admin(

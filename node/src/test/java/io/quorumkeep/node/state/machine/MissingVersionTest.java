@@ -7,11 +7,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
-import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.ScheduledActionDecider;
 import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.state.digest.RowDigest;
@@ -73,7 +73,8 @@ class MissingVersionTest {
                 requests.bootstrap(),
                 requests.of(
                     ADMIN,
-                    new CommandBody.SupportFeatureLevel("n1", KeyTrait.SINCE, List.of("n1")))))
+                    new CommandBody.SupportFeatureLevel(
+                        "n1", Feature.KEY_TRAITS.level(), List.of("n1")))))
         .allMatch(outcome -> outcome.rejection() == null);
     assertThat(
             replica.apply(

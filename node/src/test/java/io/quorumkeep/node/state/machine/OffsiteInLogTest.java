@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.Digest;
@@ -34,7 +35,6 @@ import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyUsages;
 import io.quorumkeep.node.domain.key.KeyUseKind;
 import io.quorumkeep.node.domain.key.KeyVersion;
-import io.quorumkeep.node.domain.key.LostName;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.Usage;
 import io.quorumkeep.node.domain.key.UsagePeriods;
@@ -43,7 +43,6 @@ import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
-import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.ClusterFacts;
@@ -141,7 +140,8 @@ class OffsiteInLogTest extends RestoreFixture {
 
   private @Nullable Rejection predicted(Command command) {
     ParsedRequest asked =
-        OperationRegistry.all().read((CommandBody.Request) command.body(), OffsiteState.SINCE);
+        OperationRegistry.all()
+            .read((CommandBody.Request) command.body(), Feature.OFFSITE_POLICY.level());
     return Objects.requireNonNull(
             new HistoryQueries(restored.store, Runnable::run, ScanLimits.DEFAULT)
                 .simulate(
@@ -278,7 +278,7 @@ class OffsiteInLogTest extends RestoreFixture {
 
   @Test
   void givenArchiveInThePolicy_whenForgotten_thenItNeedsApprovalAndTheCertificateNamesIt() {
-    raiseRestoredTo(OffsiteState.GUARDED_ARCHIVES_SINCE);
+    raiseRestoredTo(Feature.GUARDED_ARCHIVES.level());
     eraseOnMembers();
     ScriptedCommands commands = new ScriptedCommands();
 
@@ -299,7 +299,7 @@ class OffsiteInLogTest extends RestoreFixture {
 
   @Test
   void givenArchiveInThePolicy_whenAnotherPrincipalConfirms_thenRefusedAndRecorded() {
-    raiseRestoredTo(OffsiteState.GUARDED_ARCHIVES_SINCE);
+    raiseRestoredTo(Feature.GUARDED_ARCHIVES.level());
     accept(requests.grant("operator", APP, ResourcePattern.EVERYTHING, Permission.CONFIRM_OFFSITE));
     accept(confirm(1));
     assertThat(restored.lastRecord().operation()).isEqualTo("CONFIRM_OFFSITE");
@@ -313,7 +313,7 @@ class OffsiteInLogTest extends RestoreFixture {
 
   @Test
   void givenNameThatMovesToAWaitingVersion_whenSought_thenItLeadsToTheVersionThatWorks() {
-    raiseRestoredTo(LostName.SINCE);
+    raiseRestoredTo(Feature.LOST_NAMES.level());
     ScriptedCommands commands = new ScriptedCommands();
     String name = " attributes {name: 'Name' value: 'master'}";
     accept(commands.parse("admin SetAttributes name: '$KEY/versions/1'" + name, 1));

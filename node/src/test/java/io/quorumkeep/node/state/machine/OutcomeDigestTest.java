@@ -6,7 +6,7 @@ import static io.quorumkeep.node.state.machine.Requests.KEY;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.node.domain.batch.AppliedState;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.KeyVersion;
@@ -29,7 +29,7 @@ class OutcomeDigestTest {
 
   @Test
   void givenRestartedReplica_whenBothApplyTheSame_thenTheDigestsAreEqual() {
-    begin(AppliedState.CONFIRMED_SINCE);
+    begin(Feature.CONFIRMED_OUTCOMES.level());
 
     apply(Stream.generate(() -> requests.use(ADMIN, KEY, 0)).limit(150).toArray(Command[]::new));
     apply(creation);
@@ -39,7 +39,7 @@ class OutcomeDigestTest {
 
   @Test
   void givenOtherMaterial_whenUsed_thenOnlyTheOutcomeDigestShowsIt() {
-    begin(AppliedState.CONFIRMED_SINCE);
+    begin(Feature.CONFIRMED_OUTCOMES.level());
     KeyVersion version = requireNonNull(other.state().version(KEY, 1));
     KeyVersion changed = version.withMaterial(new WrappedMaterial(1, new byte[] {42}));
     put(Table.VERSIONS, RowKeys.version(KEY, 1), StorageCodec.VERSION.encode(changed));
@@ -51,7 +51,7 @@ class OutcomeDigestTest {
 
   @Test
   void givenOtherStoredResult_whenRetried_thenOnlyTheOutcomeDigestShowsIt() {
-    begin(AppliedState.CONFIRMED_SINCE);
+    begin(Feature.CONFIRMED_OUTCOMES.level());
     KeyValueStore.Row row = requireNonNull(other.store.floor(Table.REQUESTS, new byte[] {-1, -1}));
     RequestResult changed = new RequestResult(creation.requestHash(), 99, null, null);
     put(Table.REQUESTS, row.key(), StorageCodec.REQUEST.encode(changed));
@@ -63,7 +63,7 @@ class OutcomeDigestTest {
 
   @Test
   void givenLevelOfAnOlderBuild_whenApplied_thenNoRowIsWritten() {
-    begin(AppliedState.CONFIRMED_SINCE - 1);
+    begin(Feature.CONFIRMED_OUTCOMES.level() - 1);
 
     assertThat(digest(sound)).isNull();
   }

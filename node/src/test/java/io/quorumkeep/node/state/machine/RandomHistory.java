@@ -2,6 +2,7 @@
 package io.quorumkeep.node.state.machine;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
@@ -15,7 +16,6 @@ import io.quorumkeep.node.domain.batch.Batch;
 import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.Settled;
-import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyAttributes;
 import io.quorumkeep.node.domain.key.KeyCommand;
@@ -175,7 +175,7 @@ final class RandomHistory {
       case 16, 17 ->
           chance(3) ? archive(key, version) : new CommandBody.Due(key, due(key, version));
       case 18, 19, 20, 21 -> new CommandBody.Erase(erasures.next());
-      case 22 -> new CommandBody.SupportFeatureLevel("n1", Features.FIRST, List.of("n1"));
+      case 22 -> new CommandBody.SupportFeatureLevel("n1", Feature.FIRST_LEVEL, List.of("n1"));
       default -> new CommandBody.Use(key, version);
     };
   }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.FieldMask;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.api.operations.TimeMessages;
@@ -30,7 +31,6 @@ import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyState;
-import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.RevocationReason;
 import io.quorumkeep.node.domain.key.ScheduledActionDecider;
@@ -72,7 +72,7 @@ class RestoreEntryTest extends RestoreFixture {
 
   @Test
   void givenImportOnlyKeyThatExpiredAfterTheBackup_whenRestored_thenItsDestructionIsScheduled() {
-    raiseTo(KeyTrait.SINCE);
+    raiseTo(Feature.KEY_TRAITS.level());
     beforeBackup(
         requests.of(
             ADMIN,
@@ -317,7 +317,8 @@ class RestoreEntryTest extends RestoreFixture {
 
   private Optional<RejectionReason> planOtherKey() {
     var create = (CommandBody.Request) requests.create(OTHER).body();
-    var change = OperationRegistry.all().read(create, restored.state().features().rules()).change();
+    var change =
+        OperationRegistry.all().read(create, restored.state().features().featureLevel()).change();
     return requireNonNull(
         new HistoryQueries(restored.store, Runnable::run, ScanLimits.DEFAULT)
             .simulate(

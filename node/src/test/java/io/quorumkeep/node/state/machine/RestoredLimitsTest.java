@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.api.operations.TimeMessages;
 import io.quorumkeep.node.domain.Digest;
@@ -22,7 +23,6 @@ import io.quorumkeep.node.domain.batch.Command;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyImage;
-import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.Table;
@@ -64,7 +64,7 @@ class RestoredLimitsTest extends RestoreFixture {
 
   @Test
   void givenHigherMinimumVersions_whenRestored_thenTheyAreRepeated() {
-    raiseTo(KeyTrait.SINCE);
+    raiseTo(Feature.VERSION_LIMITS.level());
     beforeBackup(requests.rotate(KEY, 2), requests.rotate(KEY, 3));
     Key.Builder edit = Key.newBuilder();
     edit.getVersionLimitsBuilder().setMinProcessVersion(2).setMinProtectVersion(3);
@@ -74,7 +74,7 @@ class RestoredLimitsTest extends RestoreFixture {
 
   @Test
   void givenMinimumAboveEveryRestoredVersion_whenRestored_thenItIsReportedAsNotRepeated() {
-    raiseTo(KeyTrait.SINCE);
+    raiseTo(Feature.VERSION_LIMITS.level());
     Key.Builder edit = Key.newBuilder();
     edit.getVersionLimitsBuilder().setMinProcessVersion(2);
     afterBackup(requests.rotate(KEY, 2), update(edit, "version_limits"));

@@ -6,6 +6,7 @@ import static io.quorumkeep.v1.Permission.PERMISSION_GET_KEY;
 import static io.quorumkeep.v1.Permission.PERMISSION_RETRIEVE_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Account;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.RejectionReason;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class RestoredRolesTest extends RestoreFixture {
   @BeforeEach
   void grantRole() {
-    raiseTo(Account.SINCE);
+    raiseTo(Feature.ROLES.level());
     beforeBackup(create("user"), replace(grant -> grant.setRole("roles/user")));
   }
 

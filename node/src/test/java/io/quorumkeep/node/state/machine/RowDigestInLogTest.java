@@ -4,6 +4,7 @@ package io.quorumkeep.node.state.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
@@ -33,7 +34,7 @@ class RowDigestInLogTest {
 
   @Test
   void givenKeyUses_whenApplied_thenNoCoveredRowIsWritten() {
-    begin(RowDigest.STORED_SINCE);
+    begin(Feature.STORED_ROW_DIGEST.level());
     Digest before = replica.machine().rowDigest();
 
     for (int i = 0; i < 300; i++) {
@@ -59,7 +60,7 @@ class RowDigestInLogTest {
   @ParameterizedTest
   @EnumSource(names = {"KEYS", "VERSIONS", "GRANTS", "NAMESPACES", "PROPOSALS", "FEATURES"})
   void givenUnreadableRow_whenStarted_thenTheReplicaHasDiverged(Table table) {
-    begin(RowDigest.STORED_SINCE);
+    begin(Feature.STORED_ROW_DIGEST.level());
     edit(batch -> batch.put(table, RowKeys.single(), new byte[] {-1, -1}));
 
     assertThatThrownBy(replica::reopen).isInstanceOf(ReplicaFaultException.class);
@@ -67,7 +68,7 @@ class RowDigestInLogTest {
 
   @Test
   void givenDigestRemoved_whenStarted_thenTheReplicaHasDiverged() {
-    begin(RowDigest.STORED_SINCE);
+    begin(Feature.STORED_ROW_DIGEST.level());
     edit(batch -> batch.delete(Table.CLUSTER, RowKeys.rowDigest()));
 
     assertThatThrownBy(replica::reopen).isInstanceOf(ReplicaFaultException.class);
@@ -75,7 +76,7 @@ class RowDigestInLogTest {
 
   @Test
   void givenRowAndDigestRewritten_whenStarted_thenPeersSeeAnotherDigest() {
-    begin(RowDigest.STORED_SINCE);
+    begin(Feature.STORED_ROW_DIGEST.level());
     Digest ofPeers = replica.machine().rowDigest();
     edit(batch -> batch.delete(Table.KEYS, RowKeys.key(KEY)));
     RowDigest.rewrite(replica.store);
@@ -99,7 +100,7 @@ class RowDigestInLogTest {
 
   @Test
   void givenNoVoterThatAgrees_whenASnapshotIsDue_thenNoneIsTakenOrPublished() {
-    begin(RowDigest.STORED_SINCE);
+    begin(Feature.STORED_ROW_DIGEST.level());
     NotifyingStateMachine machine = unconfirmed();
 
     assertThat(machine.mayCheckpoint()).isFalse();
@@ -108,7 +109,7 @@ class RowDigestInLogTest {
 
   @Test
   void givenCachedActiveKey_whenASnapshotHasItSuspended_thenItIsNotReleased() {
-    begin(RowDigest.STORED_SINCE);
+    begin(Feature.STORED_ROW_DIGEST.level());
     long suspension = replica.one(requests.suspend(KEY, 0)).sequence();
     replica.machine().checkpoint(SNAPSHOT);
     replica.apply(requests.reactivate(KEY, 0), requests.use(Requests.ADMIN, KEY, 0));

@@ -4,6 +4,7 @@ package io.quorumkeep.node.state.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.audit.export.AuditTrail;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Sha256;
@@ -17,11 +18,15 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ParameterizedClass(name = "feature level {0}")
-@ValueSource(ints = {AuditRows.DENSE_SINCE_LEVEL - 1, AuditRows.DENSE_SINCE_LEVEL})
+@FieldSource("LEVELS")
 class AuditRowsTest {
+  static final List<Integer> LEVELS =
+      List.of(Feature.DENSE_AUDIT_ROWS.level() - 1, Feature.DENSE_AUDIT_ROWS.level());
+
   private static final long[] ROW_SIZES = {1, 5, 1, 12, 3};
   private static final long LAST = 22;
 

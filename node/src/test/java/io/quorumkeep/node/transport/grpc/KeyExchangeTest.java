@@ -4,7 +4,7 @@ package io.quorumkeep.node.transport.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.ManagedChannel;
-import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.tls.KeyExchange;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.AuditServiceGrpc;
@@ -56,7 +56,7 @@ class KeyExchangeTest {
 
   @Test
   void givenAnOlderFeatureLevel_whenAClientAsks_thenItIsCountedButNotRecorded() {
-    try (ApiFixture older = ApiFixture.startAt(Origin.ADAPTERS_SINCE - 1)) {
+    try (ApiFixture older = ApiFixture.startAt(Feature.PROTOCOL_ADAPTERS.level() - 1)) {
       AuditRecord record = recordOfARequest(older, older.admin());
 
       assertThat(record.getDetailsList()).noneMatch(d -> d.getName().equals("key_exchange"));

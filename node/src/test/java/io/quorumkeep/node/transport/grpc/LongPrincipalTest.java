@@ -5,7 +5,7 @@ import static io.quorumkeep.node.transport.grpc.ApiFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.ManagedChannel;
-import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.v1.AuditServiceGrpc;
 import io.quorumkeep.v1.ClusterServiceGrpc;
 import io.quorumkeep.v1.CreateGrantRequest;
@@ -50,7 +50,7 @@ class LongPrincipalTest {
 
   @Test
   void givenLongestId_whenTheUpgradeIsFinalized_thenItsOwnerIsServedAndOnRecord() {
-    try (ApiFixture api = ApiFixture.startAt(Principal.LONG_SINCE - 1)) {
+    try (ApiFixture api = ApiFixture.startAt(Feature.LONG_PRINCIPALS.level() - 1)) {
       var unusedKey =
           KeyServiceGrpc.newBlockingStub(api.admin())
               .createKey(
@@ -67,11 +67,13 @@ class LongPrincipalTest {
       var unusedGrant = grants.createGrant(grant("short", spiffeId(255)));
       var unusedPattern = grants.createGrant(grant("short-path", spiffeId(255) + "/*"));
 
-      api.node().support(Principal.LONG_SINCE);
+      api.node().support(Feature.LONG_PRINCIPALS.level());
       var unusedLevel =
           ClusterServiceGrpc.newBlockingStub(api.admin())
               .raiseFeatureLevel(
-                  RaiseFeatureLevelRequest.newBuilder().setLevel(Principal.LONG_SINCE).build());
+                  RaiseFeatureLevelRequest.newBuilder()
+                      .setLevel(Feature.LONG_PRINCIPALS.level())
+                      .build());
 
       assertThat(refusal(() -> retrieval.retrieveKey(RETRIEVAL)).reason())
           .isEqualTo("PERMISSION_DENIED");

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.tls.HandshakeCounts;
 import io.quorumkeep.tls.KeyExchange;
@@ -216,7 +216,7 @@ class HttpApiServerTest {
   void givenMembersThatCouldNotReadAnAdapter_whenItAsks_thenNothingReachesTheLog() {
     assertThat(http.send("admin", http.request("/ask")).statusCode()).isEqualTo(200);
     http.close();
-    http = serve(SingleNode.startAt(Origin.ADAPTERS_SINCE - 1), PLACES);
+    http = serve(SingleNode.startAt(Feature.PROTOCOL_ADAPTERS.level() - 1), PLACES);
     long before = http.node().auditSequence();
 
     HttpResponse<String> answer = http.send("admin", http.request("/ask"));

@@ -4,8 +4,8 @@ package io.quorumkeep.node.transport.kmip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.SingleNode;
-import io.quorumkeep.node.domain.key.KmipLifecycle;
 import io.quorumkeep.node.state.machine.TextRequests;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CancelDestructionResponse;
@@ -152,7 +152,7 @@ class KmipRefusalsTest extends KmipTestBase {
     String encrypt = "Encrypt name: '" + KmipFixture.keyName(client, "$old") + "' plaintext: 'x'";
     admin(encrypt);
 
-    fixture.node().support(KmipLifecycle.SINCE);
+    fixture.node().support(Feature.KMIP_LIFECYCLE.level());
     admin("RaiseFeatureLevel");
 
     assertThatThrownBy(() -> admin(encrypt)).hasMessageContaining("Deactivation Date");

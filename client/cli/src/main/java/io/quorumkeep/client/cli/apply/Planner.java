@@ -13,6 +13,7 @@ import io.quorumkeep.client.cli.manifest.Problems;
 import io.quorumkeep.client.cli.manifest.ResourceKind;
 import io.quorumkeep.client.cli.manifest.ResourceRef;
 import io.quorumkeep.client.cli.manifest.Specs;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.Key;
@@ -40,11 +41,6 @@ final class Planner {
   private static final Set<String> PROTECTIONS =
       Set.of("exportable", "deletable", "mirrored", "compactCiphertexts", "withoutEnd");
 
-  /**
-   * From this feature level on, keys and policies have a manager, and a prune names its manager.
-   */
-  private static final int MANAGERS_SINCE = 16;
-
   private final CommandContext invocation;
   private final Manifest manifest;
   private final Problems problems;
@@ -60,7 +56,7 @@ final class Planner {
     this.live = new LiveState(invocation.admin());
     ValidateChangesResponse cluster =
         invocation.admin().validateChanges(ValidateChangesRequest.getDefaultInstance());
-    this.marksEverything = cluster.getFeatureLevel() >= MANAGERS_SINCE;
+    this.marksEverything = Feature.KEY_AND_POLICY_MANAGERS.isEnabledAt(cluster.getFeatureLevel());
     this.now = cluster.hasReadTime() ? Times.instant(cluster.getReadTime()) : Instant.now();
   }
 

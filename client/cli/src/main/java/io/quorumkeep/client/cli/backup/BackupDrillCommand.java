@@ -14,6 +14,7 @@ import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.recovery.OpenedBackupKeys;
 import io.quorumkeep.client.recovery.RecoveryException;
 import io.quorumkeep.client.recovery.RecoveryKey;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.v1.DrillOutcome;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
@@ -31,9 +32,6 @@ import java.util.ServiceLoader;
 
 /** Runs a {@link BackupDrill}, and records its outcome in the cluster. */
 final class BackupDrillCommand {
-  /** The feature level from which a failed drill withdraws the mark of an archive. */
-  private static final int DAMAGE_SINCE = 16;
-
   private static final int MAX_EXERCISE = 256;
   private static final int MAX_FINDINGS = 1_024;
 
@@ -84,7 +82,7 @@ final class BackupDrillCommand {
     } catch (BackupException | RecoveryException | IOException | UncheckedIOException e) {
       invocation.message("error: the drill failed: " + e.getMessage());
       boolean withdraws =
-          cluster.getFeatureLevel() >= DAMAGE_SINCE
+          Feature.DRILL_DAMAGE_REPORTS.isEnabledAt(cluster.getFeatureLevel())
               && e instanceof BackupException failure
               && !failure.isOfStore();
       record(

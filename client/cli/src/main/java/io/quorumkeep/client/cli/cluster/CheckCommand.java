@@ -9,6 +9,7 @@ import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.command.EachMember;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.cli.io.TextTable;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.v1.CheckClusterRequest;
 import io.quorumkeep.v1.CheckClusterResponse;
 import io.quorumkeep.v1.GapAcceptance;
@@ -84,7 +85,7 @@ final class CheckCommand {
           SafeguardResult.newBuilder()
               .setId("upgrade")
               .setState(SafeguardState.SAFEGUARD_STATE_GAP)
-              .setFinding("the cluster is below feature level 16")
+              .setFinding("the cluster is below feature level " + Feature.PRODUCTION_CHECK.level())
               .setConsequence("Nothing else can be checked.")
               .setFix("Upgrade all nodes, then run `quorumkeep cluster upgrade finalize`.")
               .build());

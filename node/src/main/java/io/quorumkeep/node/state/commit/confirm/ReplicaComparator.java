@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.commit.confirm;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.batch.AppliedState;
 import io.quorumkeep.node.domain.batch.BatchListener;
 import io.quorumkeep.node.domain.batch.Fingerprint;
@@ -229,7 +230,7 @@ public final class ReplicaComparator implements Confirmations {
 
   /** An older build cannot confirm anything, and it may be the only other voter that is up. */
   private boolean isRollingUpgrade(Voters voters) {
-    return history.latest().featureLevel() < AppliedState.CONFIRMED_SINCE
+    return !Feature.CONFIRMED_OUTCOMES.isEnabledAt(history.latest().featureLevel())
         && differing.isEmpty()
         && voters.others().stream().anyMatch(exchange::runsOlderBuild);
   }

@@ -268,7 +268,7 @@ public final class HistoryQueries {
     Instant now = state.cluster().logTime();
     long last = state.cluster().auditHead().sequence();
     GrantQuota quota =
-        GrantQuota.of(state.features().rules(), visibility.grants(), visibility.principal());
+        GrantQuota.of(state.features().featureLevel(), visibility.grants(), visibility.principal());
     PolicyRules.Decision decision =
         PolicyRules.decide(grants, change, now, last + 1, visibility.principal(), quota);
     if (decision instanceof PolicyRules.Decision.Rejected rejected) {

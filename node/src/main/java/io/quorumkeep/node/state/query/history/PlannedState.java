@@ -40,7 +40,7 @@ final class PlannedState implements ChangeChecks.State {
   PlannedState(StateReader stored, Visibility visibility) {
     this.stored = stored;
     this.visibility = visibility;
-    this.featureLevel = stored.features().rules();
+    this.featureLevel = stored.features().featureLevel();
     this.aliases = new AliasRows(stored);
     this.keyCounts = stored.keyCounts();
   }

@@ -3,9 +3,9 @@ package io.quorumkeep.node.transport.http.aws;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Duration;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
-import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
@@ -105,7 +105,7 @@ final class ImportActions {
             .setOriginatorUsagePeriod(VALIDITY)
             .setRecipientUsagePeriod(VALIDITY)
             .setExportable(false);
-    if (call.http().featureLevel() >= CommandBody.Use.COUNTERPART_SINCE) {
+    if (Feature.IMPORT_TARGETS.isEnabledAt(call.http().featureLevel())) {
       create.setImportTarget(name.resource());
     }
     ByteString token = ByteString.copyFromUtf8(name.resource() + " " + call.requestId());

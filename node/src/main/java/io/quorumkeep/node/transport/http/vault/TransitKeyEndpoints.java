@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http.vault;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.key.KeyDecider;
-import io.quorumkeep.node.domain.key.KeyTrait;
 import io.quorumkeep.node.transport.http.HttpApiResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
@@ -66,7 +66,7 @@ final class TransitKeyEndpoints {
             .setDeletable(false)
             .setExportable(false);
     boolean isConvergent = call.body().get(CONVERGENT).flag(false);
-    if (call.http().featureLevel() >= KeyTrait.SINCE || isDerived || isConvergent) {
+    if (Feature.KEY_TRAITS.isEnabledAt(call.http().featureLevel()) || isDerived || isConvergent) {
       request.getVersionLimitsBuilder().setOlderVersionsProtect(true);
       request
           .getTraitsBuilder()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http.vault;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.http.HttpRefusal;
 import io.quorumkeep.http.JsonOutput;
 import io.quorumkeep.http.JsonValue;
@@ -33,7 +34,6 @@ record VaultMountEndpoints(HttpCall call, CallerIdentity who) {
 
   private static final int PAGE_SIZE = 1_000;
   private static final int MAX_PAGES = 10;
-  private static final int DECLARED_ONLY_SINCE = 16;
   private static final String ONLY_DECLARED =
       "there are too many namespaces to list, so only the mounts that were enabled are"
           + " shown; use quorumkeep namespace list";
@@ -175,7 +175,9 @@ record VaultMountEndpoints(HttpCall call, CallerIdentity who) {
    */
   private CompletableFuture<HttpApiResponse> list(
       List<Namespace> mounts, String token, int page, boolean declaredOnly) {
-    if (page > MAX_PAGES && !declaredOnly && call.featureLevel() >= DECLARED_ONLY_SINCE) {
+    if (page > MAX_PAGES
+        && !declaredOnly
+        && Feature.DECLARED_NAMESPACE_FILTER.isEnabledAt(call.featureLevel())) {
       return list(new ArrayList<>(), "", 1, /* declaredOnly= */ true);
     }
     if (page > MAX_PAGES) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.kmip.operations;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.ApiException;
 import io.quorumkeep.node.api.ErrorStatusMapper;
 import io.quorumkeep.node.api.operations.KeyMessages;
@@ -68,7 +69,7 @@ record CryptoParameters(ManagedObject object, KeyType type, Ttlv fields, Protoco
                         ? "the cluster only stores this object, and does not compute with it"
                         : "this operation is for the other half of the key pair");
               }
-              if (call.session().gateway().featureLevel() < KmipLifecycle.SINCE) {
+              if (!Feature.KMIP_LIFECYCLE.isEnabledAt(call.session().gateway().featureLevel())) {
                 requireUsable(object, kind);
               }
               Ttlv stored =

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.state.commit.confirm;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.domain.batch.AppliedState;
@@ -80,7 +81,7 @@ final class ComparingCluster {
     int state;
 
     long logTime;
-    int level = AppliedState.CONFIRMED_SINCE;
+    int level = Feature.CONFIRMED_OUTCOMES.level();
     boolean paused;
     boolean olderBuild;
     long index;
