@@ -40,9 +40,7 @@ class ErasureScheduleTest {
   @BeforeEach
   void start() throws Exception {
     replicas = LocalReplicas.start(directory, /* erasesDaily= */ true);
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
+    await().until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
   }
 
   @AfterEach
@@ -67,10 +65,9 @@ class ErasureScheduleTest {
     // A leader that did not begin one recently begins as soon as it may.
     moveLeadership();
     replicas.advance(Duration.ofHours(13));
-    await().atMost(TIMEOUT).until(() -> erasure().destroyed().total() == 1);
+    await().until(() -> erasure().destroyed().total() == 1);
     await()
         .during(Duration.ofSeconds(1))
-        .atMost(TIMEOUT)
         .until(() -> erasure().run() == null && erasure().certificates() == 1);
     replicas.advance(Duration.ofHours(12));
     awaitCertificates(2);
@@ -88,7 +85,6 @@ class ErasureScheduleTest {
 
     await()
         .during(Duration.ofSeconds(1))
-        .atMost(TIMEOUT)
         .until(() -> erasure().run() == null && erasure().certificates() == 0);
   }
 
@@ -121,7 +117,6 @@ class ErasureScheduleTest {
     int next = (leader() + 1) % 3;
     PeerId successor = new PeerId("node-" + (next + 1));
     await()
-        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(CompletionException.class)
         .untilAsserted(
             () -> {
@@ -146,7 +141,7 @@ class ErasureScheduleTest {
   }
 
   private void awaitCertificates(long count) {
-    await().atMost(TIMEOUT).until(() -> erasure().certificates() == count);
+    await().until(() -> erasure().certificates() == count);
   }
 
   private ErasureCertificate newest() {

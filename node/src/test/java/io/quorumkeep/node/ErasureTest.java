@@ -76,13 +76,12 @@ class ErasureTest {
   @BeforeEach
   void start() throws Exception {
     replicas = LocalReplicas.start(directory);
+    await().until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
     await()
-        .atMost(TIMEOUT)
-        .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
-    await()
-        .atMost(TIMEOUT)
         .until(
-            () -> replicas.all().stream().allMatch(r -> Feature.KEY_TRAITS.isEnabledAt(r.api().featureLevel())));
+            () ->
+                replicas.all().stream()
+                    .allMatch(r -> Feature.KEY_TRAITS.isEnabledAt(r.api().featureLevel())));
   }
 
   @AfterEach
@@ -139,9 +138,7 @@ class ErasureTest {
     replicas.stop(2);
 
     assertThat(start(0).rejection()).isNull();
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> phase(0) == ErasurePhase.PURGING && run(0).attestations().size() == 2);
+    await().until(() -> phase(0) == ErasurePhase.PURGING && run(0).attestations().size() == 2);
     createAll(50, 60);
     replicas.restart(2);
     awaitErased(1, 0, 1, 2);
@@ -160,10 +157,9 @@ class ErasureTest {
     int other = (leader + 1) % 3;
 
     assertThat(start(other).rejection()).isNull();
-    await().atMost(TIMEOUT).until(() -> replicas.get(other).stateMachine().erasure().epoch() == 2);
+    await().until(() -> replicas.get(other).stateMachine().erasure().epoch() == 2);
     replicas.stop(leader);
     await()
-        .atMost(TIMEOUT)
         .until(() -> phase(other) == ErasurePhase.PURGING && run(other).attestations().size() == 2);
     replicas.restart(leader);
     awaitErased(1, 0, 1, 2);
@@ -190,11 +186,11 @@ class ErasureTest {
     replicas.stop(lost);
     // It made the secret, and offered it, and nobody fetched it.
     String offered = secretOf(lost);
-    await().atMost(TIMEOUT).until(() -> replicas.get(other).raft().log().status().leader() != null);
+    await().until(() -> replicas.get(other).raft().log().status().leader() != null);
     startWithOffer(other, new EpochOffer(offered, MEMBERS.get(lost)));
 
     assertThat(run(other).holders()).isEmpty();
-    await().atMost(TIMEOUT).until(() -> replicas.get(other).stateMachine().erasure().epoch() == 2);
+    await().until(() -> replicas.get(other).stateMachine().erasure().epoch() == 2);
     EpochOffer taken = Objects.requireNonNull(run(other).offer());
     assertThat(taken.member()).isNotEqualTo(MEMBERS.get(lost));
     assertThat(taken.fingerprint()).isNotEqualTo(offered);
@@ -243,7 +239,6 @@ class ErasureTest {
 
   private void assertSameStateAndReplay() {
     await()
-        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(replicas.all().stream().map(ErasureTest::digest).distinct()).hasSize(1));
@@ -259,7 +254,6 @@ class ErasureTest {
   private void awaitErased(long certificates, int... nodes) {
     for (int node : nodes) {
       await()
-          .atMost(TIMEOUT)
           .until(() -> replicas.get(node).stateMachine().erasure().certificates() == certificates);
     }
   }
@@ -267,7 +261,6 @@ class ErasureTest {
   /** A node other than the one that responded may apply the last creation a moment later. */
   private static void awaitMaterials(Replica replica, int epoch, long count) {
     await()
-        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(replica.stateMachine().erasure().materials().byEpoch())
@@ -277,7 +270,6 @@ class ErasureTest {
 
   private void awaitEpochs(int node, Integer... epochs) {
     await()
-        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(replicas.get(node).secretEpochs()).containsExactly(epochs));
   }
 

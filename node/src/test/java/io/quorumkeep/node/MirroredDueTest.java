@@ -50,18 +50,15 @@ class MirroredDueTest {
       @TempDir Path directory) throws Exception {
     try (LocalReplicas replicas = LocalReplicas.start(directory)) {
       replicas.recipients(SingleNode.RECOVERY);
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
+      await().until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
       ApiClient lifecycle = LocalReplicas.client(replicas.get(0));
       create(lifecycle, LocalReplicas.ADMIN.uri(), CARD, Duration.ofSeconds(1), true);
 
       for (Replica replica : replicas.all()) {
-        await().atMost(TIMEOUT).until(() -> stateOf(replica.store(), CARD) == KeyState.DEACTIVATED);
+        await().until(() -> stateOf(replica.store(), CARD) == KeyState.DEACTIVATED);
         assertImageOpens(replica.store(), replica.materials(), CARD);
       }
       await()
-          .atMost(TIMEOUT)
           .until(
               () -> replicas.all().stream().map(MirroredDueTest::digest).distinct().count() == 1);
     }
@@ -76,7 +73,7 @@ class MirroredDueTest {
       create(node, OTHER, false);
       node.advance(DAY.multipliedBy(2));
 
-      await().atMost(TIMEOUT).until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
+      await().until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
       assertThat(stateOf(node.store(), CARD)).isEqualTo(KeyState.ACTIVE);
       node.recipients(SingleNode.RECOVERY);
       var archived =
@@ -85,7 +82,7 @@ class MirroredDueTest {
               .join();
       assertThat(archived.rejection()).isNull();
 
-      await().atMost(TIMEOUT).until(() -> stateOf(node.store(), CARD) == KeyState.DEACTIVATED);
+      await().until(() -> stateOf(node.store(), CARD) == KeyState.DEACTIVATED);
       assertImageOpens(node.store(), node.materials(), CARD);
     }
   }
@@ -97,7 +94,7 @@ class MirroredDueTest {
       create(node, CARD, true);
       create(node, OTHER, false);
       node.advance(DAY.multipliedBy(2));
-      await().atMost(TIMEOUT).until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
+      await().until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
 
       KeyEdit edit = new KeyEdit(null, null, null, null, null, null, false, null, null);
       var edited =
@@ -106,7 +103,7 @@ class MirroredDueTest {
               .join();
 
       assertThat(edited.rejection()).isNull();
-      await().atMost(TIMEOUT).until(() -> stateOf(node.store(), CARD) == KeyState.DEACTIVATED);
+      await().until(() -> stateOf(node.store(), CARD) == KeyState.DEACTIVATED);
       assertThat(image(node.store(), CARD)).isNull();
     }
   }
@@ -119,7 +116,7 @@ class MirroredDueTest {
       create(node, OTHER, true);
       node.advance(DAY.multipliedBy(2));
 
-      await().atMost(TIMEOUT).until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
+      await().until(() -> stateOf(node.store(), OTHER) == KeyState.DEACTIVATED);
       assertImageOpens(node.store(), node.materials(), OTHER);
       assertThat(stateOf(node.store(), CARD)).isEqualTo(KeyState.ACTIVE);
       assertThat(image(node.store(), CARD)).isNull();
@@ -136,7 +133,6 @@ class MirroredDueTest {
 
       await()
           .during(Duration.ofMillis(1_500))
-          .atMost(TIMEOUT)
           .until(() -> stateOf(node.store(), CARD) == KeyState.ACTIVE);
       assertThat(node.auditSequence()).isEqualTo(before);
     }

@@ -13,6 +13,7 @@ import io.quorumkeep.node.api.ApiGateway;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.testing.Patience;
 import io.quorumkeep.v1.BatchCreateKeysRequest;
 import io.quorumkeep.v1.BatchCreateKeysResponse;
 import io.quorumkeep.v1.ConfirmOffsiteRequest;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.Test;
 /** What callers see of the off-site policy. */
 class OffsiteResponsesTest {
   private static final String KEY = "namespaces/pay/keys/card";
-  private static final Duration LONG = Duration.ofSeconds(10);
+  private static final Duration LONG = Patience.LIMIT;
   private static final CreateKeyRequest CREATE =
       CreateKeyRequest.newBuilder()
           .setParent("namespaces/pay")

@@ -30,9 +30,7 @@ class ReplicaTest {
   void givenThreeNewReplicas_whenTheyStart_thenEachDispensesTheSameKey(@TempDir Path directory)
       throws Exception {
     try (LocalReplicas replicas = LocalReplicas.start(directory)) {
-      await()
-          .atMost(TIMEOUT)
-          .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
+      await().until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
       KeyName name = new KeyName("pay", "card");
 
       CommandOutcome created = create(replicas.get(0), name);
@@ -44,7 +42,6 @@ class ReplicaTest {
       assertThat(material.get(0)).hasSize(64);
       assertThat(material).allMatch(material.get(0)::equals);
       await()
-          .atMost(TIMEOUT)
           .untilAsserted(
               () ->
                   assertThat(replicas.all().stream().map(ReplicaTest::digest).distinct())

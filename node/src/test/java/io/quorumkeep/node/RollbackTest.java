@@ -344,7 +344,7 @@ class RollbackTest {
   }
 
   private static ConditionFactory soon() {
-    return await().pollInterval(Duration.ofMillis(10)).atMost(TIMEOUT);
+    return await().pollInterval(Duration.ofMillis(10));
   }
 
   private <T extends AutoCloseable> T open(T resource) {

@@ -45,7 +45,7 @@ class SealByCommandTest {
   void start() throws Exception {
     replicas = LocalReplicas.start(directory);
     awaitOpen();
-    await().atMost(TIMEOUT).until(() -> replicas.get(0).stateMachine().features().level() >= 5);
+    await().until(() -> replicas.get(0).stateMachine().features().level() >= 5);
     assertThat(
             LocalReplicas.client(replicas.get(0))
                 .create(request(), ApiClient.NewKey.aes(CARD))
@@ -79,13 +79,13 @@ class SealByCommandTest {
                         }))
             .toList();
     callers.forEach(Thread::start);
-    await().atMost(TIMEOUT).until(() -> released.get() > 100);
+    await().until(() -> released.get() > 100);
 
     ask(1, SealRequest.getDefaultInstance());
     SealCoordinator.Report report = replicas.get(1).seals().confirm().join();
     confirmed.set(true);
     long until = ids.get() + 300;
-    await().atMost(TIMEOUT).until(() -> ids.get() > until);
+    await().until(() -> ids.get() > until);
     over.set(true);
     for (Thread caller : callers) {
       caller.join();
@@ -122,15 +122,11 @@ class SealByCommandTest {
   }
 
   private void awaitSealed(int node) {
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> replicas.get(node).whySealed().contains("sealed by command at"));
+    await().until(() -> replicas.get(node).whySealed().contains("sealed by command at"));
   }
 
   private void awaitOpen() {
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
+    await().until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
   }
 
   private void ask(int node, Message request) {

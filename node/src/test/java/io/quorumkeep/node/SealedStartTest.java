@@ -101,9 +101,7 @@ class SealedStartTest {
 
     replicas.restart(2);
 
-    await()
-        .atMost(TIMEOUT)
-        .untilAsserted(() -> assertThat(replicas.get(2).whySealed()).contains("AES-GCM"));
+    await().untilAsserted(() -> assertThat(replicas.get(2).whySealed()).contains("AES-GCM"));
     assertThat(retrieve(2)).contains("SEALED");
     assertThat(replicas.get(2).secretEpochs()).isEmpty();
     assertThat(grant(replicas.get(2), "grant").rejection()).isNull();
@@ -123,9 +121,7 @@ class SealedStartTest {
   }
 
   private void awaitUnsealed() {
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
+    await().until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
   }
 
   private RequestSubmitter.Request request() {

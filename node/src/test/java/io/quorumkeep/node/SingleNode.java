@@ -59,6 +59,7 @@ import io.quorumkeep.raft.PeerCallException;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedLog;
+import io.quorumkeep.testing.Patience;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -97,7 +98,7 @@ public final class SingleNode implements AutoCloseable {
 
   private static final BatchSettings USUAL =
       new BatchSettings(256, 1 << 20, 4, 20_000, Duration.ofSeconds(10));
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Patience.LIMIT;
 
   private static final PeerChannel NO_PEERS =
       (peer, method, request, timeout) ->
@@ -163,7 +164,7 @@ public final class SingleNode implements AutoCloseable {
                 /* erasesDaily= */ false,
                 /* signsRegularly= */ false,
                 /* witnessesAtStart= */ 1,
-                TIMEOUT),
+                Duration.ofSeconds(10)),
             new ReplicaListeners(BatchObserver.NONE, (role, term) -> {}, () -> {}, () -> {}));
     this.log = (ImmediateLog) replica.raft().log();
   }
@@ -386,6 +387,11 @@ public final class SingleNode implements AutoCloseable {
   /** On a clock that stands still: looks once for what is due. */
   void pollForDueWork() {
     dueTimers.fire();
+  }
+
+  /** Moves the clock of timeouts. */
+  void spend(Duration duration) {
+    time.spend(duration);
   }
 
   /** From now on, so much time seems to pass while an escrow copy is made. */

@@ -13,6 +13,7 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
+import io.quorumkeep.testing.Patience;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.SignRequest;
@@ -29,10 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Signatures have their turn on threads of their own, where they may have to wait. */
-@Timeout(30)
+@Timeout(240)
 class SlowComputationsTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration SHORT = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Patience.LIMIT;
 
   private final SingleNode node = SingleNode.start();
   private final Origin admin = new Origin(SingleNode.ADMIN, "test");
@@ -91,9 +91,9 @@ class SlowComputationsTest {
 
   @Test
   void givenCallerWhoseTimeIsOver_whenItsTurnComes_thenNothingIsComputed() {
-    CompletableFuture<Message> answer = sign(waiting::add, SHORT);
-    long start = System.nanoTime();
-    await().until(() -> !waiting.isEmpty() && System.nanoTime() - start > SHORT.toNanos());
+    CompletableFuture<Message> answer = sign(waiting::add, TIMEOUT);
+    await().until(() -> !waiting.isEmpty());
+    node.spend(TIMEOUT);
 
     waiting.remove().run();
 

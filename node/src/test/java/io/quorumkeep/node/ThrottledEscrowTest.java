@@ -19,6 +19,7 @@ import io.quorumkeep.node.keys.material.EscrowCopyFactory;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.testing.Patience;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /** What cannot be done is said once, and tried again after a while. */
 @Isolated("reads what this JVM logs")
 class ThrottledEscrowTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Patience.LIMIT;
 
   private final Logger logger = (Logger) LoggerFactory.getLogger(ThrottledEscrow.class);
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();

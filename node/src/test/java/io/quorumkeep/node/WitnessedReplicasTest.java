@@ -39,7 +39,7 @@ class WitnessedReplicasTest {
       throws Exception {
     try (LocalReplicas replicas = LocalReplicas.start(directory, witness)) {
       awaitReady(replicas.all());
-      await().atMost(TIMEOUT).until(() -> witness.sequence() > 0);
+      await().until(() -> witness.sequence() > 0);
 
       for (int round = 0; round < 3; round++) {
         long before = witness.sequence();
@@ -63,10 +63,9 @@ class WitnessedReplicasTest {
       replicas.stop(0);
       replicas.restart(0);
 
-      await().atMost(TIMEOUT).until(() -> problems(replicas.get(0)).contains("it is down"));
+      await().until(() -> problems(replicas.get(0)).contains("it is down"));
       assertRefuses(replicas.get(0), RequestFailure.WITNESS_NOT_HEARD);
       await()
-          .atMost(TIMEOUT)
           .ignoreExceptions()
           .until(() -> fresh(replicas.get(1)).join().signatures().size() == 2);
       witness.reachable(true);
@@ -82,7 +81,7 @@ class WitnessedReplicasTest {
   }
 
   private static void awaitReady(List<Replica> replicas) {
-    await().atMost(TIMEOUT).until(() -> replicas.stream().allMatch(r -> problems(r).isEmpty()));
+    await().until(() -> replicas.stream().allMatch(r -> problems(r).isEmpty()));
   }
 
   private static String problems(Replica replica) {

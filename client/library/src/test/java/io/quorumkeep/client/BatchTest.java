@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How operations are packed into calls. {@code ClientIT} runs each on a real node. */
-@Timeout(60)
+@Timeout(240)
 class BatchTest {
   private static final byte[] NONE = {};
 
@@ -152,7 +152,7 @@ class BatchTest {
                     }))
         .hasMessageContaining("not a key type: \"P-256\"");
 
-    await().until(started.get(0)::isCompletedExceptionally);
+    await().atMost(FakeCluster.PATIENCE).until(started.get(0)::isCompletedExceptionally);
     assertThat(cluster.requests(ComputeRequest.class)).isEmpty();
   }
 
@@ -175,7 +175,7 @@ class BatchTest {
   void givenFuture_whenCancelled_thenTheNodeSeesIt() throws InterruptedException {
     cluster.node(0).hang("Decrypt");
     CompletableFuture<byte[]> result = client.async().decrypt(new byte[4], NONE);
-    await().atMost(Duration.ofSeconds(30)).until(() -> cluster.requests(Message.class).size() == 1);
+    await().atMost(FakeCluster.PATIENCE).until(() -> cluster.requests(Message.class).size() == 1);
 
     result.cancel(true);
 

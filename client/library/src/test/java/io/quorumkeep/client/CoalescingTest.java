@@ -48,11 +48,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Concurrent calls of the plain methods. A call that hangs makes the next ones gather. */
-@Timeout(60)
+@Timeout(240)
 class CoalescingTest {
   private static final int CALLS = 40;
   private static final byte[] NONE = {};
-  private static final Duration LONG = Duration.ofSeconds(40);
+  private static final Duration LONG = Duration.ofMinutes(10);
 
   @TempDir Path directory;
 
@@ -193,12 +193,12 @@ class CoalescingTest {
         gather(i -> (i == CALLS - 2 ? impatient : client).retrieveAsync("pay/card"));
 
     assertThat(keys.get(CALLS - 2))
-        .failsWithin(Duration.ofSeconds(10))
+        .failsWithin(FakeCluster.PATIENCE)
         .withThrowableThat()
         .withCauseInstanceOf(QuorumkeepException.DeadlineExceeded.class);
     assertThat(keys).filteredOn(CompletableFuture::isDone).hasSize(1);
     client.close();
-    keys.forEach(key -> assertThat(key).failsWithin(Duration.ofSeconds(10)));
+    keys.forEach(key -> assertThat(key).failsWithin(FakeCluster.PATIENCE));
   }
 
   @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(240)
 class HealthTest {
   private static final GetNodeStatusResponse SEALED =
       GetNodeStatusResponse.newBuilder().setNode("a").addProblems("the node is sealed").build();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeNode;
 import io.quorumkeep.tls.TestPki;
 import io.quorumkeep.tls.TlsFiles;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Certificates from other sources than PEM files. {@code ClientIT} covers tokens. */
-@Timeout(60)
+@Timeout(240)
 class IdentitySourcesTest {
   private static final char[] PASSWORD = "changeit".toCharArray();
 
@@ -106,7 +107,7 @@ class IdentitySourcesTest {
 
       Files.copy(pki.authority(), ca, StandardCopyOption.REPLACE_EXISTING);
 
-      await().atMost(Duration.ofSeconds(40)).until(() -> client.health().isUp());
+      await().atMost(FakeCluster.PATIENCE).until(() -> client.health().isUp());
     }
   }
 

@@ -44,7 +44,7 @@ class ReEncryptionTest {
   @BeforeEach
   void start() {
     cluster = FakeCluster.start(directory, 1);
-    client = cluster.patientClient().build();
+    client = cluster.client().build();
     answer(number -> made(number).build());
   }
 

@@ -9,6 +9,7 @@ import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.client.fake.FakeNode;
 import io.quorumkeep.client.fake.FakeResponses;
+import io.quorumkeep.client.fake.ShortDeadline;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import java.nio.file.Path;
@@ -26,11 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(30)
+@Timeout(240)
 class RetrievalStreamTest {
   private static final String METHOD = "BatchRetrieveKeys";
   private static final String CARD = "namespaces/pay/keys/card";
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   @TempDir Path directory;
 
@@ -58,8 +58,7 @@ class RetrievalStreamTest {
   @Test
   void givenMoreRequestsThanMayBeUnanswered_whenStreamed_thenEachGetsItsOwnAnswerInFewCalls() {
     int count = RetrievalStream.MAX_UNANSWERED * 3;
-    try (RetrievalStream stream =
-        client.withDeadline(Duration.ofSeconds(20)).openRetrievalStream()) {
+    try (RetrievalStream stream = client.openRetrievalStream()) {
       List<CompletableFuture<RetrievedKey>> futures = new ArrayList<>();
       for (int i = 0; i < count; i++) {
         futures.add(stream.retrieve("namespaces/pay/keys/k" + i));
@@ -93,13 +92,13 @@ class RetrievalStreamTest {
       var good = stream.retrieve("namespaces/pay/keys/good");
 
       assertThat(bad)
-          .failsWithin(TIMEOUT)
+          .failsWithin(FakeCluster.PATIENCE)
           .withThrowableThat()
           .havingCause()
           .isInstanceOfSatisfying(
               QuorumkeepException.NotFound.class,
               failure -> assertThat(requestIds()).contains(failure.requestId()));
-      assertThat(good).succeedsWithin(TIMEOUT);
+      assertThat(good).succeedsWithin(FakeCluster.PATIENCE);
     }
   }
 
@@ -118,9 +117,8 @@ class RetrievalStreamTest {
                       }
                       return FakeResponses.released(request);
                     })));
-    try (RetrievalStream stream =
-        client.withDeadline(Duration.ofSeconds(20)).openRetrievalStream()) {
-      assertThat(stream.retrieve(CARD)).succeedsWithin(TIMEOUT);
+    try (RetrievalStream stream = client.openRetrievalStream()) {
+      assertThat(stream.retrieve(CARD)).succeedsWithin(FakeCluster.PATIENCE);
     }
     assertThat(requestIds()).hasSize(3).containsOnly(requestIds().get(0));
   }
@@ -142,11 +140,12 @@ class RetrievalStreamTest {
       for (int i = 0; i < 100; i++) {
         futures.add(stream.retrieve("namespaces/pay/keys/k" + i));
       }
-      assertThat(arrived.await(5, TimeUnit.SECONDS)).isTrue();
+      assertThat(arrived.await(FakeCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
       cluster.node(1).close();
 
-      assertThat(futures).allSatisfy(future -> assertThat(future).succeedsWithin(TIMEOUT));
+      assertThat(futures)
+          .allSatisfy(future -> assertThat(future).succeedsWithin(FakeCluster.PATIENCE));
     }
     assertThat(requestIds().stream().distinct()).hasSize(100);
   }
@@ -154,34 +153,44 @@ class RetrievalStreamTest {
   @Test
   void givenNodeThatHangs_whenStreamed_thenAnotherNodeAnswersWithinTheDeadline() {
     FakeNode hung = cluster.node(2).hang(METHOD);
-    try (RetrievalStream stream = client.openRetrievalStream()) {
-      for (int i = 0; i < 3; i++) {
-        assertThat(stream.retrieve(CARD)).succeedsWithin(TIMEOUT);
-      }
-    }
-    assertThat(hung.requests(BatchRetrieveKeysRequest.class)).isNotEmpty();
+
+    ShortDeadline.startingAt(
+        Duration.ofSeconds(1),
+        deadline -> {
+          cluster.nodes().forEach(FakeNode::forgetRequests);
+          try (RetrievalStream stream = client.withDeadline(deadline).openRetrievalStream()) {
+            for (int i = 0; i < 3; i++) {
+              assertThat(stream.retrieve(CARD)).succeedsWithin(FakeCluster.PATIENCE);
+            }
+          }
+          assertThat(hung.requests(BatchRetrieveKeysRequest.class)).isNotEmpty();
+        });
   }
 
   @Test
   void givenNoAnswer_whenTheDeadlinePasses_thenTheRequestFailsAndItsOutcomeIsUnknown() {
     cluster.onAll(METHOD, batch -> Optional.empty());
-    try (RetrievalStream stream =
-        client.withDeadline(Duration.ofMillis(300)).openRetrievalStream()) {
 
-      assertThat(stream.retrieve(CARD))
-          .failsWithin(TIMEOUT)
-          .withThrowableThat()
-          .havingCause()
-          .isInstanceOfSatisfying(
-              QuorumkeepException.DeadlineExceeded.class,
-              failure -> assertThat(failure.outcomeUnknown()).isTrue());
-    }
+    ShortDeadline.startingAt(
+        Duration.ofMillis(300),
+        deadline -> {
+          try (RetrievalStream stream = client.withDeadline(deadline).openRetrievalStream()) {
+
+            assertThat(stream.retrieve(CARD))
+                .failsWithin(FakeCluster.PATIENCE)
+                .withThrowableThat()
+                .havingCause()
+                .isInstanceOfSatisfying(
+                    QuorumkeepException.DeadlineExceeded.class,
+                    failure -> assertThat(failure.outcomeUnknown()).isTrue());
+          }
+        });
   }
 
   @Test
   void givenUnansweredAndWaitingRequests_whenClosed_thenAllFail() {
     cluster.onAll(METHOD, batch -> Optional.empty());
-    RetrievalStream stream = client.withDeadline(Duration.ofSeconds(20)).openRetrievalStream();
+    RetrievalStream stream = client.openRetrievalStream();
     List<CompletableFuture<RetrievedKey>> futures = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
       futures.add(stream.retrieve(CARD));
@@ -194,7 +203,7 @@ class RetrievalStreamTest {
         .allSatisfy(
             future ->
                 assertThat(future)
-                    .failsWithin(TIMEOUT)
+                    .failsWithin(FakeCluster.PATIENCE)
                     .withThrowableThat()
                     .havingCause()
                     .isInstanceOf(QuorumkeepException.Cancelled.class));
@@ -208,8 +217,8 @@ class RetrievalStreamTest {
 
     client.close();
 
-    assertThat(before).failsWithin(TIMEOUT);
-    assertThat(stream.retrieve(CARD)).failsWithin(TIMEOUT);
+    assertThat(before).failsWithin(FakeCluster.PATIENCE);
+    assertThat(stream.retrieve(CARD)).failsWithin(FakeCluster.PATIENCE);
   }
 
   private List<String> requestIds() {

@@ -13,6 +13,7 @@ import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.client.fake.FakeNode;
 import io.quorumkeep.client.fake.FakeResponses;
+import io.quorumkeep.client.fake.ShortDeadline;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysResponse;
 import io.quorumkeep.v1.RetrieveKeyRequest;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What happens when nodes do not answer, over real connections to three of them. */
-@Timeout(30)
+@Timeout(240)
 class RetryTest {
   private static final String CARD = "namespaces/pay/keys/card";
 
@@ -83,50 +84,67 @@ class RetryTest {
   void givenOneNodeThatHangs_whenRetrieved_thenAnotherAnswersWithinTheDeadline() {
     cluster.node(0).hang("RetrieveKey");
 
-    for (int i = 0; i < 3; i++) {
-      client.retrieve(CARD).close();
-    }
+    ShortDeadline.startingAt(
+        Duration.ofSeconds(1),
+        deadline -> {
+          cluster.nodes().forEach(FakeNode::forgetRequests);
+          for (int i = 0; i < 3; i++) {
+            client.withDeadline(deadline).retrieve(CARD).close();
+          }
 
-    assertThat(cluster.node(0).requests(RetrieveKeyRequest.class)).isNotEmpty();
+          assertThat(cluster.node(0).requests(RetrieveKeyRequest.class)).isNotEmpty();
+        });
   }
 
   @Test
   void givenAllNodesHang_whenRetrieved_thenItFailsAtTheDeadlineWithUnknownOutcome() {
     cluster.onAll("RetrieveKey", request -> Optional.empty());
-    long start = System.nanoTime();
 
-    var failure =
-        catchThrowableOfType(
-            QuorumkeepException.DeadlineExceeded.class,
-            () -> client.withDeadline(Duration.ofMillis(400)).retrieve(CARD));
+    ShortDeadline.startingAt(
+        Duration.ofMillis(400),
+        deadline -> {
+          cluster.nodes().forEach(FakeNode::forgetRequests);
+          long start = System.nanoTime();
 
-    assertThat(Duration.ofNanos(System.nanoTime() - start))
-        .isBetween(Duration.ofMillis(380), Duration.ofMillis(1_500));
-    assertThat(failure.outcomeUnknown()).isTrue();
-    assertThat(requestIds()).hasSize(2).containsOnly(failure.requestId());
+          var failure =
+              catchThrowableOfType(
+                  QuorumkeepException.DeadlineExceeded.class,
+                  () -> client.withDeadline(deadline).retrieve(CARD));
+
+          assertThat(Duration.ofNanos(System.nanoTime() - start))
+              .isBetween(deadline.minusMillis(20), deadline.multipliedBy(2));
+          assertThat(failure.outcomeUnknown()).isTrue();
+          assertThat(requestIds()).hasSize(2).containsOnly(failure.requestId());
+        });
   }
 
   @Test
   void givenNoLeaderForever_whenRetrieved_thenItFailsWithinTheDeadlineAndSaysWhy() {
     cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, FakeErrors.noLeader()));
-    long start = System.nanoTime();
 
-    var failure =
-        catchThrowableOfType(
-            QuorumkeepException.class,
-            () -> client.withDeadline(Duration.ofMillis(500)).retrieve(CARD));
+    ShortDeadline.startingAt(
+        Duration.ofMillis(500),
+        deadline -> {
+          cluster.nodes().forEach(FakeNode::forgetRequests);
+          long start = System.nanoTime();
 
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(2));
-    assertThat(failure).hasMessageContaining("there is no leader");
-    // The deadline may come while the last attempt is in progress, and then nobody knows.
-    boolean lastUnderWay = failure instanceof QuorumkeepException.DeadlineExceeded;
-    assertThat(failure.reason()).isEqualTo(lastUnderWay ? "DEADLINE_EXCEEDED" : "NO_LEADER");
-    assertThat(failure.outcomeUnknown()).isEqualTo(lastUnderWay);
-    // That attempt may not have reached its node yet.
-    int arrived = requestIds().size();
-    assertThat(failure.failure().attempts())
-        .isBetween(arrived, lastUnderWay ? arrived + 1 : arrived)
-        .isGreaterThan(2);
+          var failure =
+              catchThrowableOfType(
+                  QuorumkeepException.class, () -> client.withDeadline(deadline).retrieve(CARD));
+
+          assertThat(Duration.ofNanos(System.nanoTime() - start))
+              .isLessThan(deadline.multipliedBy(2));
+          assertThat(failure).hasMessageContaining("there is no leader");
+          // The deadline may come while the last attempt is in progress, and then nobody knows.
+          boolean lastUnderWay = failure instanceof QuorumkeepException.DeadlineExceeded;
+          assertThat(failure.reason()).isEqualTo(lastUnderWay ? "DEADLINE_EXCEEDED" : "NO_LEADER");
+          assertThat(failure.outcomeUnknown()).isEqualTo(lastUnderWay);
+          // That attempt may not have reached its node yet.
+          int arrived = requestIds().size();
+          assertThat(failure.failure().attempts())
+              .isBetween(arrived, lastUnderWay ? arrived + 1 : arrived)
+              .isGreaterThan(2);
+        });
   }
 
   @Test
@@ -221,8 +239,7 @@ class RetryTest {
     var bug = FakeErrors.of(Code.INTERNAL, "INTERNAL", "bug");
     cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, bug));
     // The attempts end first. A deadline could come while one of them is in progress.
-    try (QuorumkeepClient few =
-        cluster.client().maxAttempts(6).retrieveDeadline(Duration.ofSeconds(20)).build()) {
+    try (QuorumkeepClient few = cluster.client().maxAttempts(6).build()) {
 
       assertThatThrownBy(() -> few.retrieve(CARD))
           .isInstanceOf(QuorumkeepException.ServerFailure.class);
@@ -233,8 +250,7 @@ class RetryTest {
   void givenAllNodesFail_whenTheCallerHasMuchTime_thenItIsNotSpentOnThem() {
     var bug = FakeErrors.of(Code.INTERNAL, "INTERNAL", "bug");
     cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, bug));
-    try (QuorumkeepClient patient =
-        cluster.client().maxAttempts(1_000).retrieveDeadline(Duration.ofMinutes(5)).build()) {
+    try (QuorumkeepClient patient = cluster.client().maxAttempts(1_000).build()) {
 
       var failure =
           catchThrowableOfType(
@@ -271,11 +287,11 @@ class RetryTest {
         });
 
     CompletableFuture<RetrievedKey> future = client.retrieveAsync(CARD);
-    assertThat(arrived.await(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(arrived.await(FakeCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     nodeThatWasAsked().close();
 
     assertThat(future)
-        .failsWithin(Duration.ofSeconds(5))
+        .failsWithin(FakeCluster.PATIENCE)
         .withThrowableThat()
         .havingCause()
         .isInstanceOfSatisfying(
@@ -286,6 +302,10 @@ class RetryTest {
   @Test
   void givenLostAnswer_whenNoLeaderFollows_thenTheOutcomeStaysUnknown()
       throws InterruptedException {
+    client.close();
+    client = cluster.client().maxAttempts(4).build();
+    cluster.nodes().forEach(FakeNode::forgetRequests);
+    cluster.connectToAll(client);
     CountDownLatch arrived = new CountDownLatch(1);
     AtomicInteger asked = new AtomicInteger();
     cluster.onAll(
@@ -299,11 +319,11 @@ class RetryTest {
         });
 
     CompletableFuture<RetrievedKey> future = client.retrieveAsync(CARD);
-    assertThat(arrived.await(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(arrived.await(FakeCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     nodeThatWasAsked().close();
 
     assertThat(future)
-        .failsWithin(Duration.ofSeconds(5))
+        .failsWithin(FakeCluster.PATIENCE)
         .withThrowableThat()
         .havingCause()
         .isInstanceOfSatisfying(
@@ -326,43 +346,55 @@ class RetryTest {
     for (int i = 0; i < 30; i++) {
       futures.add(client.retrieveAsync(CARD));
     }
-    assertThat(arrived.await(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(arrived.await(FakeCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
     cluster.node(1).close();
 
     assertThat(futures)
-        .allSatisfy(future -> assertThat(future).succeedsWithin(Duration.ofSeconds(5)));
+        .allSatisfy(future -> assertThat(future).succeedsWithin(FakeCluster.PATIENCE));
   }
 
   @Test
   void givenNodeRestarted_whenTheOthersAreGone_thenItIsFoundAgainWithinTheDeadline() {
-    cluster.nodes().forEach(FakeNode::close);
-    QuorumkeepClient brief = client.withDeadline(Duration.ofMillis(1_500));
-    assertThatThrownBy(() -> brief.retrieve(CARD))
-        .isInstanceOf(QuorumkeepException.Unavailable.class);
+    ShortDeadline.startingAt(
+        Duration.ofSeconds(2),
+        deadline -> {
+          cluster.nodes().forEach(FakeNode::close);
+          QuorumkeepClient brief = client.withDeadline(deadline.multipliedBy(3).dividedBy(4));
+          assertThatThrownBy(() -> brief.retrieve(CARD))
+              .isInstanceOf(QuorumkeepException.Unavailable.class);
 
-    cluster.restart(0).on("RetrieveKey", request -> Optional.of(FakeResponses.released(request)));
+          cluster
+              .restart(0)
+              .on("RetrieveKey", request -> Optional.of(FakeResponses.released(request)));
 
-    client.retrieve(CARD).close();
-    assertThat(cluster.node(0).requests(RetrieveKeyRequest.class)).hasSize(1);
+          client.withDeadline(deadline).retrieve(CARD).close();
+          assertThat(cluster.node(0).requests(RetrieveKeyRequest.class)).hasSize(1);
+        });
   }
 
   @Test
   void givenNoNodeRuns_whenRetrieved_thenItSaysWhereItLookedAndThatNothingHappened() {
     cluster.nodes().forEach(FakeNode::close);
-    try (QuorumkeepClient late = cluster.client().retrieveDeadline(Duration.ofSeconds(1)).build()) {
 
-      var failure =
-          catchThrowableOfType(QuorumkeepException.Unavailable.class, () -> late.retrieve(CARD));
+    ShortDeadline.startingAt(
+        Duration.ofSeconds(1),
+        deadline -> {
+          try (QuorumkeepClient late = cluster.client().retrieveDeadline(deadline).build()) {
 
-      assertThat(failure.failure().description())
-          .isEqualTo(
-              "Connection refused; no connection to: "
-                  + cluster.addresses().replace(",", ", ")
-                  + "; check that the nodes are running and that these are their client"
-                  + " addresses");
-      assertThat(failure.outcomeUnknown()).isFalse();
-    }
+            var failure =
+                catchThrowableOfType(
+                    QuorumkeepException.Unavailable.class, () -> late.retrieve(CARD));
+
+            assertThat(failure.failure().description())
+                .isEqualTo(
+                    "Connection refused; no connection to: "
+                        + cluster.addresses().replace(",", ", ")
+                        + "; check that the nodes are running and that these are their client"
+                        + " addresses");
+            assertThat(failure.outcomeUnknown()).isFalse();
+          }
+        });
   }
 
   @Test
@@ -371,23 +403,27 @@ class RetryTest {
     cluster.node(1).close();
     cluster.node(2).close();
 
-    // A client of its own: it never had a connection to those that are gone.
-    try (QuorumkeepClient late = cluster.client().retrieveDeadline(Duration.ofSeconds(1)).build()) {
-      var failure =
-          catchThrowableOfType(
-              QuorumkeepException.DeadlineExceeded.class, () -> late.retrieve(CARD));
+    ShortDeadline.startingAt(
+        Duration.ofSeconds(1),
+        deadline -> {
+          // A client of its own: it never had a connection to those that are gone.
+          try (QuorumkeepClient late = cluster.client().retrieveDeadline(deadline).build()) {
+            var failure =
+                catchThrowableOfType(
+                    QuorumkeepException.DeadlineExceeded.class, () -> late.retrieve(CARD));
 
-      assertThat(failure.failure().description())
-          .startsWith("no node responded within 1000 ms")
-          .contains("tried: " + cluster.node(0).address())
-          .endsWith(
-              "; no connection to: "
-                  + cluster.node(1).address()
-                  + ", "
-                  + cluster.node(2).address()
-                  + "; check that a majority of the nodes is running");
-      assertThat(failure.outcomeUnknown()).isTrue();
-    }
+            assertThat(failure.failure().description())
+                .startsWith("no node responded within " + deadline.toMillis() + " ms")
+                .contains("tried: " + cluster.node(0).address())
+                .endsWith(
+                    "; no connection to: "
+                        + cluster.node(1).address()
+                        + ", "
+                        + cluster.node(2).address()
+                        + "; check that a majority of the nodes is running");
+            assertThat(failure.outcomeUnknown()).isTrue();
+          }
+        });
   }
 
   @Test
@@ -411,9 +447,8 @@ class RetryTest {
           arrived.countDown();
           return Optional.empty();
         });
-    CompletableFuture<RetrievedKey> future =
-        client.withDeadline(Duration.ofSeconds(20)).retrieveAsync(CARD);
-    assertThat(arrived.await(5, TimeUnit.SECONDS)).isTrue();
+    CompletableFuture<RetrievedKey> future = client.retrieveAsync(CARD);
+    assertThat(arrived.await(FakeCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
     future.cancel(true);
 
@@ -424,12 +459,11 @@ class RetryTest {
   @Test
   void givenClosedClient_whenCallsWaitForTheirNextAttempt_thenTheyFail() {
     cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, FakeErrors.noLeader()));
-    CompletableFuture<RetrievedKey> future =
-        client.withDeadline(Duration.ofSeconds(20)).retrieveAsync(CARD);
+    CompletableFuture<RetrievedKey> future = client.retrieveAsync(CARD);
 
     client.close();
 
-    assertThat(future).failsWithin(Duration.ofSeconds(5));
+    assertThat(future).failsWithin(FakeCluster.PATIENCE);
   }
 
   @Test

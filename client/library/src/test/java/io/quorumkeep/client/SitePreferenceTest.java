@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client in site "near", with one node there and two elsewhere. */
-@Timeout(60)
+@Timeout(240)
 class SitePreferenceTest {
   private static final int CALLS = 20;
 
@@ -34,8 +34,8 @@ class SitePreferenceTest {
     cluster.onAll("GetNodeStatus", request -> Optional.of(inSite("far")));
     cluster.node(0).answer("GetNodeStatus", inSite("near"));
     client = cluster.client().site("near").retrieveDeadline(Duration.ofSeconds(20)).build();
-    await().atMost(Duration.ofSeconds(30)).until(() -> callsToNearNode() > 0 && probedNodes() == 3);
-    await().atMost(Duration.ofSeconds(30)).until(() -> callsToNearNode() == CALLS);
+    await().atMost(FakeCluster.PATIENCE).until(() -> callsToNearNode() > 0 && probedNodes() == 3);
+    await().atMost(FakeCluster.PATIENCE).until(() -> callsToNearNode() == CALLS);
   }
 
   @AfterEach

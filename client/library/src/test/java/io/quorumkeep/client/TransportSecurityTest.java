@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.quorumkeep.client.fake.FakeNode;
+import io.quorumkeep.client.fake.ShortDeadline;
 import io.quorumkeep.tls.TestPki;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whom the client believes, and what it says about files that it cannot use. */
-@Timeout(30)
+@Timeout(240)
 class TransportSecurityTest {
   @TempDir Path directory;
   @TempDir Path otherDirectory;
@@ -88,17 +89,21 @@ class TransportSecurityTest {
 
   @Test
   void givenCallerOfAnotherCa_whenItCalls_thenTheNodeRefusesIt() {
-    try (FakeNode node = healthy(FakeNode.start(pki));
-        QuorumkeepClient client = clientOf(node, other.caller(), pki.authority())) {
+    ShortDeadline.startingAt(
+        Duration.ofSeconds(1),
+        deadline -> {
+          try (FakeNode node = healthy(FakeNode.start(pki));
+              QuorumkeepClient client = clientOf(node, other.caller(), pki.authority())) {
 
-      var failure =
-          catchThrowableOfType(
-              QuorumkeepException.Unavailable.class,
-              () -> status(client.withDeadline(Duration.ofSeconds(1))));
+            var failure =
+                catchThrowableOfType(
+                    QuorumkeepException.Unavailable.class,
+                    () -> status(client.withDeadline(deadline)));
 
-      assertThat(failure.metadata()).containsEntry("tls", "CALLER_REFUSED");
-      assertThat(node.requests(GetClusterStatusRequest.class)).isEmpty();
-    }
+            assertThat(failure.metadata()).containsEntry("tls", "CALLER_REFUSED");
+            assertThat(node.requests(GetClusterStatusRequest.class)).isEmpty();
+          }
+        });
   }
 
   @ParameterizedTest

@@ -18,6 +18,7 @@ import io.quorumkeep.node.runtime.config.JwtClaimRule;
 import io.quorumkeep.node.runtime.config.JwtGroupMapping;
 import io.quorumkeep.node.transport.grpc.ApiFixture;
 import io.quorumkeep.node.transport.http.HttpFixture;
+import io.quorumkeep.testing.Patience;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
@@ -189,6 +190,8 @@ class GroupAccessTest {
     Path file = home.resolve("report.csv");
     try (QuorumkeepClient client =
         QuorumkeepClient.builder()
+            .retrieveDeadline(Patience.LIMIT)
+            .adminDeadline(Patience.LIMIT)
             .nodes("127.0.0.1:" + http.port())
             .trust(home.resolve("client-ca.pem"))
             .token(() -> ada)

@@ -15,6 +15,7 @@ import io.quorumkeep.client.audit.TrustedKeys;
 import io.quorumkeep.client.cli.InProcessCli;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.transport.grpc.ApiFixture;
+import io.quorumkeep.testing.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,8 @@ class ClusterAsWitnessTest {
     Map<String, String> settings = other.environment("witness");
     client =
         QuorumkeepClient.builder()
+            .retrieveDeadline(Patience.LIMIT)
+            .adminDeadline(Patience.LIMIT)
             .nodes(settings.getOrDefault("QUORUMKEEP_NODES", ""))
             .identity(
                 Path.of(settings.getOrDefault("QUORUMKEEP_CERT", "")),

@@ -20,6 +20,7 @@ import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.state.commit.RequestFailedException;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
+import io.quorumkeep.testing.Patience;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.RotateKeyRequest;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node does no work for a caller who has no right to it, or who no longer waits. */
 class UnearnedWorkTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Patience.LIMIT;
   private static final Origin ADMIN = new Origin(SingleNode.ADMIN, "127.0.0.1:1");
   private static final Origin GUEST =
       new Origin(new Principal("spiffe://quorumkeep.test/guest"), "127.0.0.1:2");

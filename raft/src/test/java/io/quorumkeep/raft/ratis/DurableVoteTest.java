@@ -9,6 +9,7 @@ import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.testing.TestCluster;
 import io.quorumkeep.raft.testing.TestPki;
+import io.quorumkeep.testing.Patience;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -95,7 +96,6 @@ class DurableVoteTest {
             try {
               Awaitility.await()
                   .during(WHILE)
-                  .atMost(TestCluster.ATTEMPT)
                   .until(() -> termOfVoteForN1("n2") < term && termOfVoteForN1("n3") < term);
             } catch (ConditionTimeoutException e) {
               early.add(term);
@@ -132,7 +132,7 @@ class DurableVoteTest {
       Awaitility.await().during(WHILE).until(() -> !answer.isDone());
       done.countDown();
 
-      assertThat(answer).succeedsWithin(TestCluster.ATTEMPT);
+      assertThat(answer).succeedsWithin(Patience.LIMIT);
       assertThat(n1.log().status().term()).isEqualTo(LATER);
       return answer.join();
     } finally {
@@ -173,7 +173,6 @@ class DurableVoteTest {
 
   private RequestVoteReplyProto vote(ManagedChannel channel) {
     Awaitility.await()
-        .atMost(TestCluster.TIMEOUT)
         .until(
             () ->
                 !ClientCalls.blockingUnaryCall(

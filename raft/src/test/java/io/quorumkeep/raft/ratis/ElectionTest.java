@@ -143,7 +143,6 @@ class ElectionTest {
       cluster.changeTo(Members.parse("12+4"));
       cluster.settle(List.of("n1", "n2", "n4"));
       Awaitility.await()
-          .atMost(TestCluster.TIMEOUT)
           .during(SEVERAL_TIMEOUTS)
           .until(() -> preVote(cluster, "n5", "n4") == Status.Code.PERMISSION_DENIED);
 
@@ -349,7 +348,6 @@ class ElectionTest {
       // An election for another reason only starts the wait again.
       AtomicReference<Long> term = new AtomicReference<>();
       Awaitility.await()
-          .atMost(TestCluster.TIMEOUT)
           .during(SEVERAL_TIMEOUTS)
           .until(
               () -> {

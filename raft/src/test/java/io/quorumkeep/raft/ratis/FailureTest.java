@@ -10,6 +10,7 @@ import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedStateMachine.Role;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.testing.TestCluster;
+import io.quorumkeep.testing.Patience;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -63,9 +64,7 @@ class FailureTest {
 
     cluster.start(others.get(0));
 
-    Awaitility.await()
-        .atMost(Duration.ofSeconds(6))
-        .until(() -> cluster.node(leader).log().status().isLeader());
+    Awaitility.await().until(() -> cluster.node(leader).log().status().isLeader());
   }
 
   @Test
@@ -106,7 +105,7 @@ class FailureTest {
                     .extracting(failure -> ((AppendException) failure).outcome())
                     .contains(AppendException.Outcome.UNKNOWN));
     assertThat(tooLate)
-        .failsWithin(Duration.ofSeconds(1))
+        .failsWithin(Patience.LIMIT)
         .withThrowableThat()
         .havingCause()
         .isInstanceOfSatisfying(
@@ -150,7 +149,7 @@ class FailureTest {
     LogPosition position;
     try {
       // It may be elected again a few times, for none knows better.
-      Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> leads("n1", "n2", "n3"));
+      Awaitility.await().until(() -> leads("n1", "n2", "n3"));
       position = cluster.propose("after");
     } finally {
       cluster.stateMachine(hanging).hangOn(null);
@@ -189,7 +188,6 @@ class FailureTest {
     SuccessorPreconnect.request(cluster.node(leader).channel(), new PeerId(successor)).join();
 
     Awaitility.await()
-        .atMost(TestCluster.TIMEOUT)
         .until(
             () ->
                 channels.stream().allMatch(one -> one.getState(false) == ConnectivityState.READY));
@@ -219,9 +217,7 @@ class FailureTest {
     cluster.propose("poison");
     cluster.propose("after");
 
-    Awaitility.await()
-        .atMost(Duration.ofSeconds(5))
-        .untilAsserted(() -> assertThat(cluster.halts()).hasSize(1));
+    Awaitility.await().untilAsserted(() -> assertThat(cluster.halts()).hasSize(1));
     assertThat(cluster.halts().get(0)).startsWith(follower + " applying the entry at");
     assertThat(cluster.stateMachine(follower).entries())
         .containsExactly(ByteString.copyFromUtf8("before"));
@@ -263,7 +259,6 @@ class FailureTest {
 
     assertThat(node.problem()).contains("restart this node");
     Awaitility.await()
-        .atMost(Duration.ofSeconds(5))
         .untilAsserted(
             () ->
                 assertThat(cluster.halts())

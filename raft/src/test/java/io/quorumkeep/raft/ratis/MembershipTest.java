@@ -71,16 +71,14 @@ class MembershipTest {
       comeIn(cluster, "n3");
       Peer second = cluster.peer("n2");
       vote(cluster, "n2");
-      Awaitility.await().atMost(TIMEOUT).until(() -> first.log().status().isSettledVoter(second));
+      Awaitility.await().until(() -> first.log().status().isSettledVoter(second));
       cluster.awaitApplied("n2", cluster.propose("two vote"));
       List<Peer> before = known(cluster);
 
       cluster.cut("n2");
       var unused = first.changeMembers(before, cluster.peers(), TIMEOUT);
 
-      Awaitility.await()
-          .atMost(TIMEOUT)
-          .until(() -> first.log().status().members().equals(cluster.peers()));
+      Awaitility.await().until(() -> first.log().status().members().equals(cluster.peers()));
       assertThat(cluster.peers())
           .filteredOn(first.log().status()::isSettledVoter)
           .containsExactly(cluster.peer("n1"), second);
@@ -93,9 +91,7 @@ class MembershipTest {
       RaftNode first = cluster.start("n1");
       comeIn(cluster, "n2");
       cluster.awaitApplied("n2", cluster.propose("before"));
-      Awaitility.await()
-          .atMost(TIMEOUT)
-          .until(() -> !Files.exists(cluster.directory("n2").resolve("new-disk")));
+      Awaitility.await().until(() -> !Files.exists(cluster.directory("n2").resolve("new-disk")));
 
       first.changeMembers(known(cluster), cluster.peers(), TIMEOUT).join();
       first.transferLeadership(cluster.peer("n2").id(), TIMEOUT).join();
@@ -148,7 +144,6 @@ class MembershipTest {
       RaftNode invited = cluster.start("n2");
       Awaitility.await()
           .during(Duration.ofSeconds(2))
-          .atMost(TIMEOUT)
           .until(() -> invited.log().status().leader() == null);
       change(cluster, List.of(cluster.peer("n1"), as(cluster.peer("n2"), false)));
 
@@ -188,7 +183,6 @@ class MembershipTest {
 
       Awaitility.await()
           .during(Duration.ofSeconds(3))
-          .atMost(TIMEOUT)
           .until(
               () ->
                   cluster.peers().stream()
@@ -208,9 +202,7 @@ class MembershipTest {
       cluster.start("n1");
       cluster.awaitApplied("n1", cluster.propose("after"));
       assertThat(texts(cluster, "n1")).containsExactly("before", "after");
-      Awaitility.await()
-          .atMost(TIMEOUT)
-          .until(() -> !Files.exists(cluster.directory("n1").resolve("new-disk")));
+      Awaitility.await().until(() -> !Files.exists(cluster.directory("n1").resolve("new-disk")));
 
       cluster.stop("n2");
       cluster.awaitApplied("n1", cluster.propose("with its vote"));
@@ -337,9 +329,7 @@ class MembershipTest {
 
       cluster.stop("n1");
 
-      Awaitility.await()
-          .atMost(TIMEOUT)
-          .until(() -> cluster.node("n2").log().status().leader() == null);
+      Awaitility.await().until(() -> cluster.node("n2").log().status().leader() == null);
     }
   }
 
@@ -358,7 +348,6 @@ class MembershipTest {
       cluster.stop("n1");
       Awaitility.await()
           .during(Duration.ofSeconds(3))
-          .atMost(TIMEOUT)
           .until(() -> !cluster.node("n2").log().status().isLeader());
       cluster.start("n1");
 

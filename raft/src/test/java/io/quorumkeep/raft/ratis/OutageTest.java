@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
@@ -10,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,10 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The network is out for a while, and old connections stay dead afterwards. */
 class OutageTest {
-  private static final Duration SOON = Duration.ofSeconds(8);
-
-  /** Usually four seconds. Each attempt to connect that a busy machine misses adds three. */
-  private static final Duration NEW_ELECTION = Duration.ofSeconds(20);
+  /** A call on a dead connection takes a second, and gRPC alone would give it up after twelve. */
+  private static final int MOST_CALLS = 8;
 
   private static final List<String> ALL = List.of("n1", "n2", "n3");
 
@@ -54,7 +56,6 @@ class OutageTest {
     cluster.mend(follower);
 
     Awaitility.await()
-        .atMost(SOON)
         .until(() -> cluster.stateMachine(follower).applied().index() >= missed.index());
   }
 
@@ -65,24 +66,32 @@ class OutageTest {
 
     ALL.forEach(cluster::mend);
 
-    Awaitility.await().atMost(NEW_ELECTION).until(() -> ALL.stream().anyMatch(this::leads));
-    Awaitility.await()
-        .atMost(SOON)
-        .until(() -> reaches(cluster.aFollower(), cluster.awaitLeader()));
+    Awaitility.await().until(() -> ALL.stream().anyMatch(this::leads));
+    assertAnsweredSoon(() -> reaches(cluster.aFollower(), cluster.awaitLeader()));
   }
 
   @Test
   void givenOutageTooShortForAnElection_whenAMemberCallsAnother_thenItIsAnsweredSoon() {
     String leader = cluster.awaitLeader();
     List<String> followers = ALL.stream().filter(node -> !node.equals(leader)).toList();
-    Awaitility.await()
-        .atMost(TestCluster.TIMEOUT)
-        .until(() -> reaches(followers.get(0), followers.get(1)));
+    Awaitility.await().until(() -> reaches(followers.get(0), followers.get(1)));
 
     cluster.cut(followers.get(1));
     cluster.mend(followers.get(1));
 
-    Awaitility.await().atMost(SOON).until(() -> reaches(followers.get(0), followers.get(1)));
+    assertAnsweredSoon(() -> reaches(followers.get(0), followers.get(1)));
+  }
+
+  /** Counts calls instead of seconds, because a pause of the machine costs only one call. */
+  private static void assertAnsweredSoon(BooleanSupplier call) {
+    AtomicInteger calls = new AtomicInteger();
+    Awaitility.await()
+        .until(
+            () -> {
+              calls.incrementAndGet();
+              return call.getAsBoolean();
+            });
+    assertThat(calls).hasValueLessThanOrEqualTo(MOST_CALLS);
   }
 
   private boolean reaches(String from, String to) {

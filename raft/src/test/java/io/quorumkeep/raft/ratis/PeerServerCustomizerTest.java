@@ -12,13 +12,20 @@ import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.testing.TestCluster;
 import io.quorumkeep.raft.testing.TestPki;
+import io.quorumkeep.testing.Patience;
 import io.quorumkeep.tls.HandshakeCounts;
 import io.quorumkeep.tls.KeyExchange;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.GroupListRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
@@ -41,8 +48,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerServerCustomizerTest {
-  private static final Duration SECOND = Duration.ofSeconds(1);
-  private static final Duration LONG = Duration.ofSeconds(10);
+  /** A test stops waiting before this, so a call that fails in time has not just timed out. */
+  private static final Duration LONG = Patience.LIMIT.multipliedBy(2);
+
   private static final PeerId N1 = new PeerId("n1");
   private static final PeerId N2 = new PeerId("n2");
 
@@ -68,6 +76,7 @@ class PeerServerCustomizerTest {
           throw new IllegalStateException("a secret reason");
         });
     cluster.handler("size", PeerServerCustomizerTest::size);
+    cluster.electSlowly();
     cluster.startAll();
     // Members vote only when all of them have run, and the third one is to be down here.
     for (Peer peer : cluster.peers()) {
@@ -134,6 +143,9 @@ class PeerServerCustomizerTest {
 
   @Test
   void givenHandlerThatDoesNotAnswer_whenTheTimeIsUp_thenTheOutcomeIsUnknown() {
+    // A call that is still connecting at its deadline would count as not delivered.
+    assertThat(call("n1", N2, "echo", "")).succeedsWithin(LONG);
+
     assertFails(
         cluster.node("n1").channel().call(N2, "never", ByteString.EMPTY, Duration.ofMillis(200)),
         Outcome.UNKNOWN);
@@ -169,7 +181,6 @@ class PeerServerCustomizerTest {
     cluster.start("n3");
     try {
       Awaitility.await()
-          .atMost(Duration.ofSeconds(3))
           .until(
               () ->
                   call("n1", n3, "echo", "again")
@@ -177,6 +188,32 @@ class PeerServerCustomizerTest {
                       .join());
     } finally {
       cluster.stop("n3");
+    }
+  }
+
+  /** With gRPC's growing delay, so many attempts would take more than ten minutes. */
+  @Test
+  void givenNodeThatDropsConnections_whenCalledAgain_thenItIsTriedWithoutGrowingDelay()
+      throws IOException {
+    try (ServerSocketChannel node = ServerSocketChannel.open()) {
+      node.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      node.configureBlocking(false);
+      String address = "127.0.0.1:" + node.socket().getLocalPort();
+      Peer down = new Peer(new PeerId("n4"), address, address, /* voter= */ false);
+      cluster.node("n1").introduce(List.of(down));
+      AtomicInteger attempts = new AtomicInteger();
+
+      Awaitility.await()
+          .pollInterval(Duration.ofMillis(10))
+          .until(
+              () -> {
+                var unused = call("n1", down.id(), "echo", "");
+                try (SocketChannel accepted = node.accept()) {
+                  return accepted != null && attempts.incrementAndGet() == 20;
+                }
+              });
+    } finally {
+      cluster.node("n1").introduce(List.of());
     }
   }
 
@@ -252,7 +289,7 @@ class PeerServerCustomizerTest {
 
   private static void assertFails(CompletableFuture<?> call, Outcome outcome) {
     assertThat(call)
-        .failsWithin(SECOND.multipliedBy(5))
+        .failsWithin(Patience.LIMIT)
         .withThrowableThat()
         .havingCause()
         .isInstanceOfSatisfying(
@@ -261,7 +298,7 @@ class PeerServerCustomizerTest {
 
   private static RequestVoteReplyProto vote(ManagedChannel channel, String inTheNameOf) {
     return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
-        .withDeadlineAfter(5, TimeUnit.SECONDS)
+        .withDeadlineAfter(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)
         .requestVote(
             RequestVoteRequestProto.newBuilder()
                 .setServerRequest(header(inTheNameOf))

@@ -50,6 +50,9 @@ class RatisPropertiesTest {
     assertThat(RaftServerConfigKeys.Read.leaderLeaseEnabled(running)).isFalse();
     assertThat(RaftServerConfigKeys.Read.leaderHeartbeatCheckEnabled(running)).isTrue();
     assertThat(RaftServerConfigKeys.LeaderElection.preVote(running)).isTrue();
+    assertThat(RaftServerConfigKeys.LeaderElection.leaderStepDownWaitTime(running))
+        .as("a leader that stepped down can campaign after one election timeout")
+        .isEqualTo(RaftServerConfigKeys.Rpc.timeoutMax(running));
     assertThat(RaftServerConfigKeys.LeaderElection.memberMajorityAdd(running)).isFalse();
     assertThat(GrpcConfigKeys.messageSizeMax(running, message -> {}))
         .isEqualTo(SizeInBytes.valueOf("8MB"));

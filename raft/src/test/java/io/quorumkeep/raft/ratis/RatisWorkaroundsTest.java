@@ -39,7 +39,6 @@ class RatisWorkaroundsTest {
       AtomicLong previous = new AtomicLong(cpuNanos(appender));
 
       Awaitility.await()
-          .atMost(Duration.ofSeconds(20))
           .pollInterval(Duration.ofSeconds(2))
           .untilAsserted(
               () -> {

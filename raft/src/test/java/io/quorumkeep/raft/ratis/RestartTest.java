@@ -127,7 +127,7 @@ class RestartTest {
       for (int i = 0; i < 40; i++) {
         cluster.propose("x".repeat(8000));
       }
-      cluster.node("n1").snapshot(TestCluster.ATTEMPT).join();
+      cluster.node("n1").snapshot(TestCluster.TIMEOUT).join();
       cluster.stop("n1");
       List<Path> files = logFiles(cluster.directory("n1"));
       Files.delete(files.get(2));

@@ -261,7 +261,7 @@ final class ScriptedCluster implements AutoCloseable {
           .pollInSameThread()
           .pollDelay(Duration.ZERO)
           .pollInterval(POLL)
-          .atMost(TestCluster.TIMEOUT)
+          .atMost(acknowledged.isEmpty() ? TestCluster.FORMATION : TestCluster.TIMEOUT)
           .until(condition);
     } catch (ConditionTimeoutException e) {
       throw new AssertionError("waited in vain for " + what + "\n" + describe(), e);

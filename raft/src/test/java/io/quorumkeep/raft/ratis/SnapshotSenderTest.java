@@ -54,7 +54,6 @@ class SnapshotSenderTest {
       cluster.start("n1");
       Path received = cluster.directory("n1").resolve("log/" + cluster.clusterId() + "/tmp");
       Awaitility.await()
-          .atMost(TestCluster.TIMEOUT)
           .pollInterval(Duration.ofMillis(1))
           .until(() -> Files.isDirectory(received));
 

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -81,7 +80,7 @@ class SnapshotTest {
 
     cluster.start(follower);
     Path received = cluster.directory(follower).resolve("log/" + cluster.clusterId() + "/tmp");
-    Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> Files.isDirectory(received));
+    Awaitility.await().until(() -> Files.isDirectory(received));
     LogPosition last = proposeUntilPurged();
 
     cluster.awaitApplied(follower, last);
@@ -150,8 +149,7 @@ class SnapshotTest {
     LogPosition position = cluster.propose("one");
     String leader = cluster.awaitLeader();
 
-    long index =
-        cluster.node(leader).snapshot(Duration.ofSeconds(5)).orTimeout(10, TimeUnit.SECONDS).join();
+    long index = cluster.node(leader).snapshot(TestCluster.TIMEOUT).join();
 
     assertThat(index).isGreaterThanOrEqualTo(position.index());
     assertThat(snapshots(cluster.directory(leader))).hasSize(1);
@@ -195,7 +193,6 @@ class SnapshotTest {
   /** A member that runs may remove a file during the walk, which then begins again. */
   private static List<Path> files(Path directory, String prefix) {
     return Awaitility.await()
-        .atMost(TestCluster.TIMEOUT)
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .ignoreExceptionsInstanceOf(UncheckedIOException.class)

@@ -55,7 +55,6 @@ class StaleDiskTest {
       throws IOException {
     LogPosition seen = commit("seen by n2", NODES);
     Awaitility.await()
-        .atMost(TestCluster.TIMEOUT)
         .until(
             () ->
                 ((RatisNode) cluster.node("n2"))
@@ -94,7 +93,7 @@ class StaleDiskTest {
 
     cluster.start("n1");
 
-    Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> !cluster.halts().isEmpty());
+    Awaitility.await().until(() -> !cluster.halts().isEmpty());
     assertThat(cluster.halts()).containsExactly("n1 following the leader");
     cluster.stop(NODES);
     assertThatThrownBy(() -> cluster.start("n1"))
@@ -116,9 +115,7 @@ class StaleDiskTest {
   }
 
   private void awaitVote(String node) {
-    Awaitility.await()
-        .atMost(TestCluster.TIMEOUT)
-        .until(() -> Files.notExists(cluster.directory(node).resolve("new-disk")));
+    Awaitility.await().until(() -> Files.notExists(cluster.directory(node).resolve("new-disk")));
   }
 
   private void loseTheRevocation() throws IOException {
@@ -131,7 +128,6 @@ class StaleDiskTest {
 
   private void assertWaitsForN1(String reason) {
     Awaitility.await()
-        .atMost(TestCluster.TIMEOUT)
         .during(Duration.ofMillis(1500))
         .until(
             () ->

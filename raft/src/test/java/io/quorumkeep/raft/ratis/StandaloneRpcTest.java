@@ -33,7 +33,7 @@ class StandaloneRpcTest {
           RaftNode node =
               RatisNode.start(settings, machine, Map.of(), cluster.recordingHaltPolicy("n1"))) {
         assertThat(taken.isBound()).isTrue();
-        await().atMost(TestCluster.TIMEOUT).until(() -> node.log().status().isLeader());
+        await().until(() -> node.log().status().isLeader());
 
         LogPosition position = node.log().propose(ByteString.copyFromUtf8("entry")).join();
 

@@ -10,11 +10,13 @@ import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftNode;
+import io.quorumkeep.raft.ReplicatedStateMachine.Role;
 import io.quorumkeep.raft.config.ElectionTimeouts;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.config.RaftSettings;
 import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.raft.ratis.RatisNode;
+import io.quorumkeep.testing.Patience;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +35,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Members called n1, n2, … in this process, on free ports of 127.0.0.1, with files below one
@@ -42,7 +45,15 @@ public final class TestCluster implements AutoCloseable {
   /** How long one request may take that is asked again if it fails. */
   public static final Duration ATTEMPT = Duration.ofSeconds(5);
 
-  public static final Duration TIMEOUT = Duration.ofSeconds(60);
+  public static final Duration TIMEOUT = Patience.LIMIT;
+
+  /**
+   * How long a cluster may take to get its first leader. Before that, each member must reach every
+   * other twice, with calls that have one second and may need a TLS handshake. A JVM that is cold
+   * and short of CPU needs many attempts for that, whatever the election timeout is.
+   */
+  public static final Duration FORMATION = TIMEOUT.multipliedBy(3);
+
   private static final String TRUST_DOMAIN = "test.quorumkeep";
 
   private final UUID clusterId = UUID.randomUUID();
@@ -234,11 +245,23 @@ public final class TestCluster implements AutoCloseable {
 
   /** Waits until one of the running members leads and can propose. */
   public String awaitLeader() {
-    return Awaitility.await()
-        .atMost(TIMEOUT)
-        .pollInterval(Duration.ofMillis(10))
-        .until(this::leader, Optional::isPresent)
-        .orElseThrow();
+    try {
+      return Awaitility.await()
+          .atMost(hadLeader() ? TIMEOUT : FORMATION)
+          .pollInterval(Duration.ofMillis(10))
+          .until(this::leader, Optional::isPresent)
+          .orElseThrow();
+    } catch (ConditionTimeoutException e) {
+      List<String> problems =
+          running.entrySet().stream()
+              .map(each -> each.getKey() + ": " + each.getValue().electionProblem())
+              .toList();
+      throw new AssertionError("no member leads: " + problems + ", halts: " + halts, e);
+    }
+  }
+
+  private boolean hadLeader() {
+    return stateMachines.values().stream().anyMatch(each -> each.roles().contains(Role.LEADER));
   }
 
   private Optional<String> leader() {
@@ -278,6 +301,9 @@ public final class TestCluster implements AutoCloseable {
 
   /** Proposes on the leader, and waits. If it no longer leads, the next leader is asked. */
   public LogPosition propose(String entry) {
+    if (!hadLeader()) {
+      awaitLeader();
+    }
     return Awaitility.await()
         .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)

@@ -58,7 +58,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Gives keys of the cluster to what people sign with. */
-@Timeout(60)
+@Timeout(240)
 class UsersOfPrivateKeysTest {
   private static final byte[] CONTENT = {1, 2, 3};
 

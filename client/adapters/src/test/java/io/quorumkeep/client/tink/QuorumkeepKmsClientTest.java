@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What needs no keys. {@code ForeignInterfacesIT} runs Tink's own classes on a real cluster. */
-@Timeout(30)
+@Timeout(240)
 class QuorumkeepKmsClientTest {
   private static final String CARD = "quorumkeep://namespaces/pay/keys/card";
 

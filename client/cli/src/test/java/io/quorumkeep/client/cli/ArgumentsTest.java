@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was typed is what is sent, or nothing is. */
-@Timeout(60)
+@Timeout(240)
 class ArgumentsTest {
   @TempDir Path directory;
   @TempDir Path home;

@@ -36,7 +36,7 @@ public final class CliRun {
         .with("QUORUMKEEP_CA", cluster.authority().toString())
         .with("QUORUMKEEP_CERT", cluster.callerCertificate().toString())
         .with("QUORUMKEEP_KEY", TestPki.keyOf(cluster.callerCertificate()).toString())
-        .with("QUORUMKEEP_TIMEOUT", "10s");
+        .with("QUORUMKEEP_TIMEOUT", "60s");
   }
 
   public CliRun with(String variable, String value) {

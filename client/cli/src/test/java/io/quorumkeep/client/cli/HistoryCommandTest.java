@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Finding keys, and questions about the past. */
-@Timeout(60)
+@Timeout(240)
 class HistoryCommandTest {
   private static final String CARD = "namespaces/pay/keys/card";
   private static final String APP = "spiffe://example.org/app";

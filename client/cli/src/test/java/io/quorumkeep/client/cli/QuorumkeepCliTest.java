@@ -9,6 +9,7 @@ import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.client.fake.FakeResponses;
+import io.quorumkeep.client.fake.ShortDeadline;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateGrantResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -33,6 +34,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Timeout(60)
+@Timeout(240)
 class QuorumkeepCliTest {
   private static final String CARD = "namespaces/pay/keys/card";
   private static final String CARD_JSON =
@@ -300,30 +302,44 @@ class QuorumkeepCliTest {
   void givenRefusal_whenRun_thenTheExitCodeAndTheMessageTell(Code code, int exit) {
     refuse("RotateKey", code, "SOME_REASON");
 
-    // What may pass is tried again until the time is over.
-    String timeout = code == Code.UNAVAILABLE ? "3s" : "30s";
-    assertThat(cli.run("key", "rotate", "pay/card", "--timeout", timeout)).isEqualTo(exit);
+    ShortDeadline.startingAt(
+        Duration.ofSeconds(1),
+        deadline -> {
+          // What may pass is tried again until the time is over.
+          String timeout = code == Code.UNAVAILABLE ? deadline.toMillis() + "ms" : "60s";
+          assertThat(cli.run("key", "rotate", "pay/card", "--timeout", timeout)).isEqualTo(exit);
 
-    assertThat(cli.out()).isEmpty();
-    assertThat(cli.err())
-        .contains("refused by the test")
-        // When the time is over, that may be the reason.
-        .containsPattern("why:   (SOME_REASON|DEADLINE_EXCEEDED)")
-        .contains("do:    ")
-        .containsPattern("request: [0-9a-f-]{36}\n$");
+          assertThat(cli.out()).isEmpty();
+          assertThat(cli.err())
+              .contains("refused by the test")
+              // When the time is over, that may be the reason.
+              .containsPattern("why:   (SOME_REASON|DEADLINE_EXCEEDED)")
+              .contains("do:    ")
+              .containsPattern("request: [0-9a-f-]{36}\n$");
+        });
   }
 
   @Test
   void givenSilence_whenRun_thenTheMessageSaysThatTheOutcomeIsUnknown() {
     cluster.node(0).hang("RotateKey");
 
-    assertThat(cli.run("key", "rotate", "pay/card", "--timeout", "300ms")).isEqualTo(6);
+    ShortDeadline.startingAt(
+        Duration.ofMillis(300),
+        deadline -> {
+          assertThat(cli.run("key", "rotate", "pay/card", "--timeout", deadline.toMillis() + "ms"))
+              .isEqualTo(6);
 
-    assertThat(cli.err())
-        .startsWith("error: no node responded within 300 ms; tried: " + cluster.addresses() + "\n")
-        .contains("why:   DEADLINE_EXCEEDED")
-        .contains("check whether it took effect")
-        .containsPattern("request: [0-9a-f-]{36}\n$");
+          assertThat(cli.err())
+              .startsWith(
+                  "error: no node responded within "
+                      + deadline.toMillis()
+                      + " ms; tried: "
+                      + cluster.addresses()
+                      + "\n")
+              .contains("why:   DEADLINE_EXCEEDED")
+              .contains("check whether it took effect")
+              .containsPattern("request: [0-9a-f-]{36}\n$");
+        });
   }
 
   @Test

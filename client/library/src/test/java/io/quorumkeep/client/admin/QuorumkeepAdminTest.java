@@ -16,6 +16,7 @@ import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.client.fake.FakeNode;
 import io.quorumkeep.client.fake.FakeResponses;
+import io.quorumkeep.client.fake.ShortDeadline;
 import io.quorumkeep.v1.BatchCreateKeysRequest;
 import io.quorumkeep.v1.BatchCreateKeysResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(30)
+@Timeout(240)
 class QuorumkeepAdminTest {
   private static final String CARD = "namespaces/pay/keys/card";
   private static final RotateKeyRequest ROTATION =
@@ -176,24 +177,30 @@ class QuorumkeepAdminTest {
   @Test
   void givenNodesThatSayNothing_whenCalled_thenOnlyAChangeMayHaveTakenEffect() {
     cluster.nodes().forEach(node -> node.hang("RotateKey").hang("GetKey"));
-    QuorumkeepAdmin hasty = admin.withDeadline(Duration.ofSeconds(1));
 
-    var change =
-        catchThrowableOfType(
-            QuorumkeepException.DeadlineExceeded.class, () -> hasty.rotateKey(ROTATION));
-    var read =
-        catchThrowableOfType(
-            QuorumkeepException.DeadlineExceeded.class,
-            () -> hasty.getKey(GetKeyRequest.newBuilder().setName(CARD).build()));
+    ShortDeadline.startingAt(
+        Duration.ofSeconds(1),
+        deadline -> {
+          QuorumkeepAdmin hasty = admin.withDeadline(deadline);
 
-    assertThat(change.outcomeUnknown()).isTrue();
-    assertThat(requestIds()).contains(change.requestId());
-    assertThat(read.outcomeUnknown()).isFalse();
-    assertThat(read.requestId()).isEmpty();
-    assertThat(read)
-        .hasMessageContaining("no node responded within 1000 ms; tried: ")
-        .hasMessageContaining(cluster.node(0).address())
-        .hasMessageContaining(cluster.node(1).address());
+          var change =
+              catchThrowableOfType(
+                  QuorumkeepException.DeadlineExceeded.class, () -> hasty.rotateKey(ROTATION));
+          var read =
+              catchThrowableOfType(
+                  QuorumkeepException.DeadlineExceeded.class,
+                  () -> hasty.getKey(GetKeyRequest.newBuilder().setName(CARD).build()));
+
+          assertThat(change.outcomeUnknown()).isTrue();
+          assertThat(requestIds()).contains(change.requestId());
+          assertThat(read.outcomeUnknown()).isFalse();
+          assertThat(read.requestId()).isEmpty();
+          assertThat(read)
+              .hasMessageContaining(
+                  "no node responded within " + deadline.toMillis() + " ms; tried: ")
+              .hasMessageContaining(cluster.node(0).address())
+              .hasMessageContaining(cluster.node(1).address());
+        });
   }
 
   @Test

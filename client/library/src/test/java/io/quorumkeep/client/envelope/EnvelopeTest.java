@@ -15,6 +15,7 @@ import io.quorumkeep.client.EncryptedData;
 import io.quorumkeep.client.ErrorCode;
 import io.quorumkeep.client.Failure;
 import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.fake.FakeCluster;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -386,6 +387,7 @@ class EnvelopeTest {
     Thread thread = new Thread(task);
     thread.start();
     await()
+        .atMost(FakeCluster.PATIENCE)
         .pollInterval(Duration.ofMillis(2))
         .until(() -> thread.getState() == Thread.State.WAITING);
     return thread;

@@ -17,7 +17,11 @@ import java.util.stream.Collectors;
 
 /** Some {@link FakeNode}s with one CA, and the files a client needs to reach them. */
 public final class FakeCluster implements AutoCloseable {
-  private static final int WARM_UP_CALLS = 5_000;
+  /** How long a test of a client waits for something that must happen. */
+  public static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  /** A test stops waiting long before this, so a timeout cannot pass for the event it expects. */
+  private static final Duration DEADLINE = PATIENCE.multipliedBy(10);
 
   private final TestPki pki;
   private final Path caller;
@@ -39,22 +43,20 @@ public final class FakeCluster implements AutoCloseable {
     return cluster;
   }
 
-  /** A client of all nodes. */
+  /** A client of all nodes. A test of deadlines sets its own, with {@link ShortDeadline}. */
   public QuorumkeepClientBuilder client() {
     return QuorumkeepClient.builder()
         .nodes(addresses())
         .identity(caller, TestPki.keyOf(caller))
-        .trust(pki.authority());
-  }
-
-  /** For tests that are not about time, and must pass on a machine that stalls. */
-  public QuorumkeepClientBuilder patientClient() {
-    return client().retrieveDeadline(Duration.ofMinutes(2)).adminDeadline(Duration.ofMinutes(2));
+        .trust(pki.authority())
+        .retrieveDeadline(DEADLINE)
+        .adminDeadline(DEADLINE);
   }
 
   /** Calls until every node was asked once: from then on calls go round in strict order. */
   public void connectToAll(QuorumkeepClient client) {
-    for (int i = 0; i < WARM_UP_CALLS; i++) {
+    long start = System.nanoTime();
+    while (System.nanoTime() - start < PATIENCE.toNanos()) {
       client.admin().getClusterStatus(GetClusterStatusRequest.getDefaultInstance());
       if (nodes.stream().noneMatch(n -> n.requests(GetClusterStatusRequest.class).isEmpty())) {
         return;

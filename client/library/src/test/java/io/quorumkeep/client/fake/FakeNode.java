@@ -77,7 +77,7 @@ public final class FakeNode implements AutoCloseable {
           CryptoServiceGrpc.getServiceDescriptor(),
           BackupServiceGrpc.getServiceDescriptor());
 
-  private static final long TIMEOUT_SECONDS = 5;
+  private static final long TIMEOUT_SECONDS = FakeCluster.PATIENCE.toSeconds();
 
   private final Map<String, Function<Message, Optional<Message>>> handlers =
       new ConcurrentHashMap<>();
@@ -161,6 +161,11 @@ public final class FakeNode implements AutoCloseable {
   /** What was asked so far. */
   public <T extends Message> List<T> requests(Class<T> type) {
     return requests.stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  /** Forgets what was asked so far. */
+  public void forgetRequests() {
+    requests.clear();
   }
 
   /** The value of a header in each call so far; empty where it was missing. */

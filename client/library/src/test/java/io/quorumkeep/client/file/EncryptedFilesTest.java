@@ -43,7 +43,7 @@ class EncryptedFilesTest {
   @BeforeEach
   void start() {
     cluster = FakeCluster.start(directory, 1);
-    client = cluster.patientClient().build();
+    client = cluster.client().build();
     files = new EncryptedFiles(client);
     ByteString material = ByteString.copyFrom(new byte[32]);
     ByteString wrapped = ByteString.copyFromUtf8("the key of the file, encrypted");

@@ -39,7 +39,7 @@ class SignedFilesTest {
   @BeforeEach
   void start() {
     cluster = FakeCluster.start(directory, 1);
-    client = cluster.patientClient().build();
+    client = cluster.client().build();
     files = new SignedFiles(client);
     cluster.onAll(
         "GetPublicKey",

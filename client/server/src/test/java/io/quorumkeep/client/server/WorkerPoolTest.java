@@ -40,6 +40,7 @@ class WorkerPoolTest {
       }
       long all = (long) round * (THREADS + WAITING);
       await()
+          .atMost(Duration.ofMinutes(1))
           .pollInterval(Duration.ofMillis(1))
           .until(() -> workers.getCompletedTaskCount() == all);
     }

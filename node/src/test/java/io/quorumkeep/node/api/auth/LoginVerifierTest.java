@@ -25,6 +25,7 @@ import io.quorumkeep.node.state.machine.EventReplay;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.Table;
+import io.quorumkeep.testing.Patience;
 import io.quorumkeep.v1.AcceptCustodyRequest;
 import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.CreateCredentialRequest;
@@ -77,7 +78,7 @@ import org.junit.jupiter.api.Test;
  */
 class LoginVerifierTest {
   private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Patience.LIMIT;
   private static final Principal APP = new Principal("spiffe://quorumkeep.test/app");
   private static final CallerIdentity ADMIN = new CallerIdentity(SingleNode.ADMIN, null);
   private static final String KEY = "namespaces/pay/keys/card";

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StatefulSetWatcherTest {
   private static final String PAGE = "/apis/apps/v1/namespaces/keys/statefulsets/quorumkeep";
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   @TempDir private Path account;
   private volatile String answer = "{\"spec\": {\"replicas\": 3}, \"status\": {\"replicas\": 1}}";
@@ -54,13 +53,13 @@ class StatefulSetWatcherTest {
   @Test
   void givenStatefulSet_whenScaled_thenTheNumberFollowsAndStaysWithoutAnAnswer() {
     try (StatefulSetWatcher watch = StatefulSetWatcher.start(api(), "quorumkeep")) {
-      await().atMost(TIMEOUT).until(() -> watch.getAsInt() == 3);
+      await().until(() -> watch.getAsInt() == 3);
 
       answer = "{\"spec\": {\"replicas\": 5}}";
-      await().atMost(TIMEOUT).until(() -> watch.getAsInt() == 5);
+      await().until(() -> watch.getAsInt() == 5);
 
       answer = "";
-      await().during(Duration.ofSeconds(6)).atMost(TIMEOUT).until(() -> watch.getAsInt() == 5);
+      await().during(Duration.ofSeconds(6)).until(() -> watch.getAsInt() == 5);
     }
   }
 
@@ -71,7 +70,6 @@ class StatefulSetWatcherTest {
 
     // On a busy machine, a call may time out before it has read that much.
     await()
-        .atMost(Duration.ofMinutes(1))
         .untilAsserted(
             () ->
                 assertThatThrownBy(() -> api.get("/apis/apps/v1", "statefulsets/quorumkeep"))

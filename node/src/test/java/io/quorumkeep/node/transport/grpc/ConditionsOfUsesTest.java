@@ -10,6 +10,7 @@ import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.testing.Patience;
 import io.quorumkeep.v1.ComputeItem;
 import io.quorumkeep.v1.ComputeRequest;
 import io.quorumkeep.v1.ComputeResult;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.Test;
 
 /** Conditions that look into uses, for calls with many items and dry runs of many pages. */
 class ConditionsOfUsesTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Patience.LIMIT;
   private static final String DOMAIN = "spiffe://quorumkeep.test/";
   private static final String KEY = "namespaces/pay/keys/card";
 

@@ -18,6 +18,7 @@ import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthGrpc;
 import io.quorumkeep.node.crypto.bc.CertifiedKey;
 import io.quorumkeep.node.transport.netty.CallObserver;
+import io.quorumkeep.testing.Patience;
 import io.quorumkeep.v1.ClusterServiceGrpc;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.KeyServiceGrpc;
@@ -68,7 +69,7 @@ class IdentityTest {
   private static void status(ManagedChannel channel) {
     var unused =
         ClusterServiceGrpc.newBlockingStub(channel)
-            .withDeadlineAfter(10, TimeUnit.SECONDS)
+            .withDeadlineAfter(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)
             .getClusterStatus(GetClusterStatusRequest.getDefaultInstance());
   }
 

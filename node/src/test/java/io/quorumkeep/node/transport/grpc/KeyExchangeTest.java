@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.ManagedChannel;
 import io.quorumkeep.common.Feature;
+import io.quorumkeep.testing.Patience;
 import io.quorumkeep.tls.KeyExchange;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.AuditServiceGrpc;
@@ -68,7 +69,7 @@ class KeyExchangeTest {
   private static AuditRecord recordOfARequest(ApiFixture node, ManagedChannel channel) {
     List<AuditRecord> records =
         AuditServiceGrpc.newBlockingStub(channel)
-            .withDeadlineAfter(10, TimeUnit.SECONDS)
+            .withDeadlineAfter(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)
             .listAuditRecords(
                 ListAuditRecordsRequest.newBuilder()
                     .setFromSequence(node.node().auditSequence() + 1)

@@ -16,6 +16,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.quorumkeep.node.transport.netty.CallObserver;
+import io.quorumkeep.testing.Patience;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.GrantServiceGrpc;
 import io.quorumkeep.v1.KeyServiceGrpc;
@@ -55,21 +57,23 @@ class LimitsTest {
 
   @BeforeAll
   static void start() {
-    ApiLimits limits =
-        new ApiLimits(
-            64 * 1024,
-            8 * 1024,
-            2_048,
-            OWN_CONNECTIONS,
-            6,
-            MAX_RESETS,
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(30),
-            Duration.ofMillis(500));
     api =
         ApiFixture.start(
-            limits,
+            limits(Patience.LIMIT),
             (service, method, code, nanos) -> OBSERVED.merge(method + " " + code, 1, Integer::sum));
+  }
+
+  private static ApiLimits limits(Duration handshakeTimeout) {
+    return new ApiLimits(
+        64 * 1024,
+        8 * 1024,
+        2_048,
+        OWN_CONNECTIONS,
+        6,
+        MAX_RESETS,
+        Duration.ofSeconds(30),
+        Duration.ofSeconds(30),
+        handshakeTimeout);
   }
 
   @AfterAll
@@ -165,7 +169,6 @@ class LimitsTest {
     assertThat(failure.getStatus().getCode()).isIn(CLOSED_BY_THE_NODE);
     open.get(0).shutdownNow();
     Awaitility.await()
-        .atMost(Duration.ofSeconds(10))
         .untilAsserted(
             () -> assertThat(refusal(() -> get(another)).reason()).isEqualTo("PERMISSION_DENIED"));
     open.forEach(ManagedChannel::shutdownNow);
@@ -175,13 +178,14 @@ class LimitsTest {
   private static void get(ManagedChannel channel) {
     var unused =
         KeyServiceGrpc.newBlockingStub(channel)
-            .withDeadlineAfter(10, TimeUnit.SECONDS)
+            .withDeadlineAfter(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)
             .getKey(GetKeyRequest.newBuilder().setName("namespaces/a/keys/b").build());
   }
 
   @Test
   void givenConnectionThatSaysNothing_whenTheHandshakeTimeIsOver_thenClosed() throws IOException {
-    try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), api.server().port())) {
+    try (ApiFixture hasty = ApiFixture.start(limits(Duration.ofMillis(500)), CallObserver.NONE);
+        Socket silent = new Socket(InetAddress.getLoopbackAddress(), hasty.server().port())) {
       silent.setSoTimeout(10_000);
 
       assertThat(silent.getInputStream().read()).isEqualTo(-1);
@@ -206,7 +210,7 @@ class LimitsTest {
         call.cancel(true);
       }
 
-      assertThatCode(() -> bystander.get(10, TimeUnit.SECONDS))
+      assertThatCode(() -> bystander.get(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS))
           .isInstanceOfSatisfying(
               ExecutionException.class,
               failure ->

@@ -109,7 +109,6 @@ class StreamTest {
     Awaitility.await().until(() -> api.node().held() >= COLD_BACKLOG);
     Awaitility.await()
         .during(Duration.ofMillis(300))
-        .atMost(Duration.ofSeconds(5))
         .until(() -> api.node().held() <= COLD_BACKLOG + RetrievalStreamCall.CHUNK);
     api.node().releaseLog();
     answers.awaitEnd();
@@ -127,7 +126,6 @@ class StreamTest {
 
     Awaitility.await()
         .during(Duration.ofMillis(500))
-        .atMost(Duration.ofSeconds(20))
         .until(
             () -> {
               long read = api.node().auditSequence() - before;

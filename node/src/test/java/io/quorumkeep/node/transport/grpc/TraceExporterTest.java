@@ -14,6 +14,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.stub.MetadataUtils;
 import io.quorumkeep.common.TraceHeaders;
+import io.quorumkeep.testing.Patience;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -125,7 +126,7 @@ class TraceExporterTest {
       } finally {
         channel.shutdown();
         server.shutdown();
-        assertThat(server.awaitTermination(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(server.awaitTermination(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
       }
     }
   }

@@ -6,6 +6,7 @@ import static io.quorumkeep.raft.ratis.upstream.Entries.members;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.testing.Patience;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  * timers expires during a test, unless the test sets an election timeout.
  */
 final class ScriptedServer implements AutoCloseable {
-  static final Duration TIMEOUT = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Patience.LIMIT;
   static final Duration NEVER = Duration.ofMinutes(30);
 
   final ScriptedPeers peers = new ScriptedPeers();

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands {@code namespace} and {@code proposal}. */
-@Timeout(60)
+@Timeout(240)
 class GovernanceCommandTest {
   private static final NamespacePolicy POLICY =
       NamespacePolicy.newBuilder()

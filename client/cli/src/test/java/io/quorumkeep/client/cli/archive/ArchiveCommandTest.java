@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
+@Timeout(240)
 class ArchiveCommandTest {
   private static final String KEY = "namespaces/pay/keys/card";
   private static final String VERSION = KEY + "/versions/3";

@@ -48,7 +48,7 @@ class StatusCommandTest {
     cluster.node(1).answer("GetNodeStatus", seenBy("node-2", ""));
     cluster.node(2).close();
 
-    CliRun cli = CliRun.of(cluster, home);
+    CliRun cli = cli();
     int exit = cli.run("cluster", "status");
 
     assertThat(exit).isEqualTo(ExitCode.UNAVAILABLE.number());
@@ -72,7 +72,7 @@ class StatusCommandTest {
     cluster.node(1).answer("GetNodeStatus", seenBy("node-2", "node-2"));
     cluster.node(2).answer("GetNodeStatus", seenBy("node-3", "node-2"));
 
-    CliRun cli = CliRun.of(cluster, home);
+    CliRun cli = cli();
 
     assertThat(cli.run("cluster", "status")).isZero();
     assertThat(cli.out())
@@ -91,7 +91,7 @@ class StatusCommandTest {
         .node(0)
         .answer(
             "GetNodeStatus", seenBy("node-1", "node-2").toBuilder().addWarnings("risk").build());
-    CliRun cli = CliRun.of(cluster, home);
+    CliRun cli = cli();
 
     assertThat(cli.run("cluster", "status")).isZero();
 
@@ -114,7 +114,7 @@ class StatusCommandTest {
             .build();
     cluster.onAll("GetClusterStatus", request -> Optional.of(status));
     cluster.onAll("GetNodeStatus", request -> Optional.of(seenBy("node-1", "node-1")));
-    CliRun cli = CliRun.of(cluster, home);
+    CliRun cli = cli();
 
     assertThat(cli.run("cluster", "status")).as(cli.err()).isZero();
 
@@ -131,7 +131,7 @@ class StatusCommandTest {
       cluster.node(i).on("GetNodeStatus", request -> late(answer));
     }
 
-    CliRun cli = CliRun.of(cluster, home);
+    CliRun cli = cli();
 
     assertThat(cli.run("cluster", "status", "--timeout", "60s")).as(cli.err()).isZero();
     assertThat(cli.out()).containsPattern("node-2 +127.0.0.1:2 +leader");
@@ -153,7 +153,7 @@ class StatusCommandTest {
           return Optional.of(GetClusterStatusResponse.newBuilder().setClusterId("c1").build());
         });
 
-    CliRun cli = CliRun.of(cluster, home);
+    CliRun cli = cli();
 
     assertThat(cli.run("cluster", "status", "--timeout", "60s")).as(cli.err()).isZero();
     assertThat(cli.out()).containsPattern("cluster id +c1");
@@ -167,7 +167,7 @@ class StatusCommandTest {
       seen.setElectionStalled(true).setProblems(0, "node-2 refused its vote");
       cluster.node(i).answer("GetNodeStatus", seen.build());
     }
-    CliRun cli = CliRun.of(cluster, home);
+    CliRun cli = cli();
 
     assertThat(cli.run("cluster", "status")).isEqualTo(ExitCode.UNAVAILABLE.number());
 
@@ -179,11 +179,15 @@ class StatusCommandTest {
 
   @Test
   void givenWrongCa_whenAsked_thenTheNodesAreNotSaidToBeMissing() {
-    CliRun cli =
-        CliRun.of(cluster, home).with("QUORUMKEEP_CA", cluster.callerCertificate().toString());
+    CliRun cli = cli().with("QUORUMKEEP_CA", cluster.callerCertificate().toString());
 
     assertThat(cli.run("cluster", "status")).isEqualTo(ExitCode.UNAVAILABLE.number());
     assertThat(cli.err()).contains("set --ca").doesNotContain("the missing nodes");
+  }
+
+  /** Some tests wait until the timeout has passed, so it is shorter than usual. */
+  private CliRun cli() {
+    return CliRun.of(cluster, home).with("QUORUMKEEP_TIMEOUT", "10s");
   }
 
   /** Later than a client waits that takes silence for death. */

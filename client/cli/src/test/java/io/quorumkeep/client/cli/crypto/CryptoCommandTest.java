@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the cluster computes for people and scripts. */
-@Timeout(60)
+@Timeout(240)
 class CryptoCommandTest {
   private static final String CARD = "namespaces/pay/keys/card";
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What no script sees when a key is changed: the terminal, the etag, and standard error. */
-@Timeout(60)
+@Timeout(240)
 class KeyDestroyCommandTest {
   private static final String CARD = "namespaces/pay/keys/card";
 

@@ -16,7 +16,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -265,7 +264,6 @@ class RocksDamageTest {
     Files.move(database, root.resolve("moved-away"));
     try {
       Awaitility.await()
-          .atMost(Duration.ofSeconds(30))
           .until(
               () -> {
                 try {

@@ -7,12 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.transport.http.HttpFixture;
+import io.quorumkeep.testing.Patience;
 import io.quorumkeep.v1.Effect;
 import io.quorumkeep.v1.ListNamespacesRequest;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.SetAliasRequest;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
@@ -169,10 +169,7 @@ class AliasActionsTest {
             .node()
             .gateway()
             .answer(
-                origin,
-                Duration.ofSeconds(10),
-                ListNamespacesRequest.getDefaultInstance(),
-                answer -> true);
+                origin, Patience.LIMIT, ListNamespacesRequest.getDefaultInstance(), answer -> true);
     List<CompletableFuture<Boolean>> asked =
         keys.stream()
             .map(
@@ -187,7 +184,7 @@ class AliasActionsTest {
                     plane
                         .node()
                         .gateway()
-                        .answer(origin, Duration.ofSeconds(10), request, answer -> true)
+                        .answer(origin, Patience.LIMIT, request, answer -> true)
                         .exceptionally(refused -> false))
             .toList();
     plane.node().releaseLog();

@@ -9,6 +9,7 @@ import com.google.protobuf.Message;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.transport.http.HttpFixture;
+import io.quorumkeep.testing.Patience;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.CreateCredentialResponse;
@@ -24,7 +25,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -63,7 +63,7 @@ public record KmsUser(HttpFixture plane, String id, String secret, String region
   static <A extends Message, T> T asAdmin(
       HttpFixture plane, Message request, Function<A, T> reader) {
     Origin admin = new Origin(SingleNode.ADMIN, "127.0.0.1:1");
-    return plane.node().gateway().answer(admin, Duration.ofSeconds(10), request, reader).join();
+    return plane.node().gateway().answer(admin, Patience.LIMIT, request, reader).join();
   }
 
   void asAdmin(Message.Builder request) {

@@ -174,7 +174,7 @@ class VaultAuthEndpointsTest {
 
     Files.write(files.resolve("client-ca.pem"), new TestPki().authority().readAllBytes());
 
-    await().atMost(Duration.ofSeconds(30)).until(() -> holder.write("t/random", "").code() == 403);
+    await().until(() -> holder.write("t/random", "").code() == 403);
     assertThat(holder.write("auth/token/renew-self", "").error()).contains("no longer trusted");
 
     Logger logger =

@@ -8,10 +8,10 @@ import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.transport.http.HttpFixture;
+import io.quorumkeep.testing.Patience;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.function.Function;
 
 /**
@@ -76,7 +76,7 @@ record VaultCaller(HttpFixture http, String certificate, String token) {
   <A extends Message, T> T gateway(Message request, Function<A, T> reader) {
     return http.node()
         .gateway()
-        .answer(new Origin(SingleNode.ADMIN, "test"), Duration.ofSeconds(10), request, reader)
+        .answer(new Origin(SingleNode.ADMIN, "test"), Patience.LIMIT, request, reader)
         .join();
   }
 
