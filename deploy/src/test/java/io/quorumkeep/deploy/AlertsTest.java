@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ class AlertsTest {
       Pattern.compile("\\b(quorumkeep|jvm|process|system)_[a-z0-9_]+");
 
   @Test
+  @Tag("tools")
   void givenAlerts_whenTriedOnSamples_thenTheyFireOnlyWhenTheyShould() throws Exception {
     Process promtool =
         new ProcessBuilder(

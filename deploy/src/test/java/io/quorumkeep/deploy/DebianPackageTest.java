@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The scripts of the Debian package, run by the real dpkg in a folder. Its systemd only notes what
  * it is asked for.
  */
+@Tag("tools")
 class DebianPackageTest {
   private static final String SETUP =
       """

@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -70,6 +71,7 @@ class HelmChartTest {
   /** {@link HelmChart} refuses fields that Kubernetes does not know. */
   @ParameterizedTest
   @MethodSource("renderings")
+  @Tag("slow")
   void givenValues_whenRendered_thenAllPodsAreRestricted(String values, String version) {
     List<PodSpec> pods = HelmChart.render(values, version, Map.of()).pods();
 
@@ -331,6 +333,7 @@ class HelmChartTest {
   /** The values of a release that is upgraded may have no section that came later. */
   @ParameterizedTest
   @ValueSource(strings = {"smallest", "production", "listeners"})
+  @Tag("slow")
   void givenDefaultsOfTheReleasedChart_whenRendered_thenTheSamePodsRun(String values)
       throws IOException {
     try (Stream<Path> released = Files.list(Path.of("src/test/released"))) {

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.security.sasl.Sasl;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs Java with no other modules than the image has. */
+@Tag("tools")
 class ImageModulesTest {
   private static final Pattern MODULES = Pattern.compile("(?m)^modules\\+?=,?(.*)$");
 

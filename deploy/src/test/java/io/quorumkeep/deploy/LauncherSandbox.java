@@ -14,8 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A machine for the launchers: a copy of them in a folder, with tools that macOS has too, and without Java,
- * Maven and packages. Programs that are added are scripts, and write down how they were called.
+ * A machine for the launchers: a copy of them in a folder, with tools that macOS has too, and
+ * without Java, Maven and packages. Programs that are added are scripts, and write down how they
+ * were called.
  */
 final class LauncherSandbox {
   private static final String ORDINARY =
@@ -37,8 +38,7 @@ final class LauncherSandbox {
       String chosen = System.getProperty("launcher." + tool, real.toString());
       write(home.resolve("bin").resolve(tool), "#!/bin/sh\nexec " + chosen + " \"$@\"\n");
     }
-    write(
-        home.resolve("bin/readlink"), "#!/bin/sh\n[ $# = 1 ] && exec /usr/bin/readlink \"$1\"\n");
+    write(home.resolve("bin/readlink"), "#!/bin/sh\n[ $# = 1 ] && exec /usr/bin/readlink \"$1\"\n");
     try (Stream<Path> files = Files.list(Path.of("bin"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         String text = Files.readString(file).replace("/usr/lib/jvm", home + "/jvm");

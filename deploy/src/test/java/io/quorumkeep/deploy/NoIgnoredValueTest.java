@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Changes each value that the schema accepts, one at a time. {@code config} counts as one value,
  * because the chart passes it to the node, which refuses unknown keys.
  */
+@Tag("slow")
 class NoIgnoredValueTest {
   private static final String WARNING = "# WARNING: ";
   private static final String ALL_ENABLED = HelmChart.text("platform", Map.of());

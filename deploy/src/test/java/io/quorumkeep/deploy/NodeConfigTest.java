@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +131,7 @@ class NodeConfigTest {
 
   @ParameterizedTest
   @CsvSource({"0, 3", "1, 1", "2, 2", "5, 3"})
+  @Tag("slow")
   void givenReplicas_whenTheNodeReadsItsMembers_thenItWaitsForNoMissingPod(
       int replicas, int members) throws IOException {
     HelmChart.Rendered chart = HelmChart.render("smallest", "1.33.0", Map.of("replicas", replicas));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
-import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
 import io.quorumkeep.node.state.machine.EventReplay;
 import io.quorumkeep.node.state.store.KeyIndex;
+import io.quorumkeep.testing.Sweep;
 import io.quorumkeep.v1.Attribute;
 import io.quorumkeep.v1.CancelDestructionRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -40,9 +40,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The index gives what reading all keys would give. */
 class AttributeIndexTest {
@@ -120,6 +119,7 @@ class AttributeIndexTest {
   }
 
   @Sweep(4)
+  @Tag("slow")
   void givenRandomChanges_whenSearched_thenTheIndexAgreesWithTheKeysAndNamesAreUnique(long seed) {
     Random random = new Random(seed);
     int matches = 0;
@@ -234,6 +234,7 @@ class AttributeIndexTest {
   }
 
   @Test
+  @Tag("slow")
   void givenKeysThatAreOlderThanTheIndex_whenTheLevelIsRaised_thenFiltersAreRightAllAlong() {
     node.close();
     node = SingleNode.startAt(14);

@@ -54,6 +54,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +129,7 @@ class BackupFollowerTest {
   }
 
   @Test
+  @Tag("slow")
   void givenIdleCluster_whenFollowed_thenNoAuditRecordIsAdded() throws IOException {
     long records = node.auditSequence();
     writeSegments(follower, 5);
@@ -180,6 +182,7 @@ class BackupFollowerTest {
   }
 
   @Test
+  @Tag("slow")
   void givenPausedFollowerWhoseNextSegmentWasPruned_whenArchiveIsClosed_thenItIsFenced()
       throws IOException {
     Path next = segment(archive.requireHead().number() + 1);
@@ -237,6 +240,7 @@ class BackupFollowerTest {
     "keys, deleted",
     "keys, truncated"
   })
+  @Tag("slow")
   void givenDamage_whenFollowing_thenTheMarkIsWithdrawnUntilANewBaseIsComplete(
       String file, String damage) throws IOException {
     writeSegments(follower, 2);
@@ -303,6 +307,7 @@ class BackupFollowerTest {
   }
 
   @Test
+  @Tag("slow")
   void givenMissingSegment_whenAFollowerStarts_thenItConfirmsNothing() throws IOException {
     writeSegments(follower, 2);
     Files.delete(segment(2));

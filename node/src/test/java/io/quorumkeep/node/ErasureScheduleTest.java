@@ -22,12 +22,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Erasures that begin by themselves: nobody asks for anything but the destructions, long before.
  */
+@Tag("slow")
 class ErasureScheduleTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Duration WEEK = Duration.ofDays(7);

@@ -62,6 +62,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Erasures on three replicas in this process, with their coordinators, logs and disks. */
+@Tag("slow")
 class ErasureTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Origin ADMIN = new Origin(LocalReplicas.ADMIN, "127.0.0.1:1");
@@ -132,7 +133,6 @@ class ErasureTest {
   }
 
   @Test
-  @Tag("slow")
   void givenMemberThatIsDown_whenErased_thenCompleteWhenItIsBack() throws Exception {
     createAll(0, 50);
     replicas.stop(2);
@@ -150,7 +150,6 @@ class ErasureTest {
   }
 
   @Test
-  @Tag("slow")
   void givenLeaderThatStopsInTheMiddle_whenErased_thenAnotherGoesOn() throws Exception {
     createAll(0, 2_000);
     int leader = leader();
@@ -177,7 +176,6 @@ class ErasureTest {
   }
 
   @Test
-  @Tag("slow")
   void givenLeaderThatDisappearsWithTheSecretItOffered_whenErased_thenAnotherOneIsMadeAndTaken()
       throws Exception {
     createAll(0, 20);

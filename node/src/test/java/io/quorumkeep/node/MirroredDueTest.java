@@ -33,10 +33,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Versions of mirrored keys get their escrow copy when their time is over, from whoever leads. */
+@Tag("slow")
 class MirroredDueTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Duration DAY = Duration.ofDays(1);

@@ -38,6 +38,7 @@ import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What callers see of the off-site policy. */
@@ -87,6 +88,7 @@ class OffsiteResponsesTest {
   }
 
   @Test
+  @Tag("slow")
   void givenNoConfirmationInTime_whenCreated_thenRefusedAndTheRetrySucceedsLater() {
     assertThatThrownBy(send(CREATE, Duration.ofSeconds(2))::join)
         .cause()
@@ -102,6 +104,7 @@ class OffsiteResponsesTest {
   }
 
   @Test
+  @Tag("slow")
   void givenNoConfirmationInTime_whenCreatedInABatch_thenEachIsRefusedAndTheRetrySucceedsLater() {
     BatchCreateKeysRequest batch =
         BatchCreateKeysRequest.newBuilder()

@@ -19,9 +19,11 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ReplicaTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Origin ADMIN = new Origin(LocalReplicas.ADMIN, "127.0.0.1:1");

@@ -39,6 +39,7 @@ import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -137,6 +138,7 @@ class RollbackTest {
 
   @ParameterizedTest
   @EnumSource(names = {"QUORUMKEEP", "OMNIWITNESS", "LITEWITNESS"})
+  @Tag("slow")
   void givenWitnessOfAnyMaker_whenANodeRestarts_thenItServesUnlessRolledBack(Maker maker) {
     FakeWitnessServer witness = open(new FakeWitnessServer(maker));
     SingleNode node = serving(witness);
@@ -159,6 +161,7 @@ class RollbackTest {
 
   @ParameterizedTest
   @EnumSource(names = {"QUORUMKEEP", "OMNIWITNESS", "LITEWITNESS"})
+  @Tag("slow")
   void givenTrailThatWentOnWithOtherRecords_whenCompared_thenItCountsAsRolledBack(Maker maker) {
     FakeWitnessServer witness = open(new FakeWitnessServer(maker));
     SignedNote signed = fresh(serving(witness));
@@ -188,6 +191,7 @@ class RollbackTest {
 
   @ParameterizedTest
   @EnumSource(names = {"OMNIWITNESS", "LITEWITNESS"})
+  @Tag("slow")
   void givenWitnessThatLacksTheKey_whenFirstConfigured_thenTheNodeWaitsAndShowsTheKey(Maker maker) {
     FakeWitnessServer witness = open(new FakeWitnessServer(maker));
     witness.trust(note -> false);

@@ -28,10 +28,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes whose root keys open by themselves, and which somebody seals all the same. */
+@Tag("slow")
 class SealByCommandTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Origin ADMIN = new Origin(LocalReplicas.ADMIN, "127.0.0.1:1");

@@ -29,10 +29,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that start while nothing opens their root key. */
+@Tag("slow")
 class SealedStartTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final Origin ADMIN = new Origin(LocalReplicas.ADMIN, "127.0.0.1:1");

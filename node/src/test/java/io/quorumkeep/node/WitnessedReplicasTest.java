@@ -20,12 +20,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three replicas with one witness. {@code RollbackIT} does it with processes and a real witness.
  */
+@Tag("slow")
 class WitnessedReplicasTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

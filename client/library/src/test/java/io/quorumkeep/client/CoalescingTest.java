@@ -43,6 +43,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -136,6 +137,7 @@ class CoalescingTest {
   }
 
   @Test
+  @Tag("slow")
   void givenLoneCaller_whenItCallsRepeatedly_thenEachCallIsSentAsItIs() {
     for (int i = 0; i < CALLS; i++) {
       client.retrieve("pay/card").close();
@@ -185,6 +187,7 @@ class CoalescingTest {
   }
 
   @Test
+  @Tag("slow")
   void givenBatchThatHangs_whenOneItemHasAShortDeadline_thenOnlyThatOneFails() {
     cluster.node(0).hang("BatchRetrieveKeys").hang("RetrieveKey");
     QuorumkeepClient impatient = client.withDeadline(Duration.ofSeconds(1));
@@ -240,6 +243,7 @@ class CoalescingTest {
   }
 
   @Test
+  @Tag("slow")
   void givenOtherHeadersOrCoalescingOff_whenCallsAreConcurrent_thenEachIsSentAlone() {
     CallInterceptor tenant =
         call -> {
@@ -299,6 +303,7 @@ class CoalescingTest {
   }
 
   @Test
+  @Tag("slow")
   void givenCreations_whenConcurrent_thenThoseOfSecretKeysShareBatches() {
     cluster.onAll(
         "BatchCreateKeys",
@@ -334,6 +339,7 @@ class CoalescingTest {
   }
 
   @Test
+  @Tag("slow")
   void givenABatchThatWaitsForItsConnection_whenAnItemTimesOut_thenItsOutcomeIsUnknown()
       throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -358,6 +364,7 @@ class CoalescingTest {
   }
 
   @Test
+  @Tag("slow")
   void givenSlowOperationsOrAChosenId_whenConcurrent_thenNoneSharesABatch() {
     cluster.node(0).answer("Sign", SignResponse.getDefaultInstance());
     client.async().encrypt("pay/pair", new byte[1], NONE).join();

@@ -14,10 +14,12 @@ import java.util.stream.Collectors;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a newcomer copies from the documents must compile. */
+@Tag("slow")
 class DocumentedExamplesTest {
   private static final Path ROOT = Path.of(System.getProperty("basedir", "."), "..", "..");
   private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);

@@ -23,6 +23,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +99,7 @@ class IdentitySourcesTest {
   }
 
   @Test
+  @Tag("slow")
   void givenKeyStoreAndCaFile_whenTheFileIsReplaced_thenTheNewCaIsTrusted() throws Exception {
     Path ca = TestPki.create(Files.createDirectory(directory.resolve("old")), "old").authority();
     try (FakeNode node = FakeNode.start(pki);

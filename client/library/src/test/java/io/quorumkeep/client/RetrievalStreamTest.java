@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,7 @@ class RetrievalStreamTest {
   }
 
   @Test
+  @Tag("slow")
   void givenMoreRequestsThanMayBeUnanswered_whenStreamed_thenEachGetsItsOwnAnswerInFewCalls() {
     int count = RetrievalStream.MAX_UNANSWERED * 3;
     try (RetrievalStream stream = client.openRetrievalStream()) {
@@ -151,6 +153,7 @@ class RetrievalStreamTest {
   }
 
   @Test
+  @Tag("slow")
   void givenNodeThatHangs_whenStreamed_thenAnotherNodeAnswersWithinTheDeadline() {
     FakeNode hung = cluster.node(2).hang(METHOD);
 
@@ -210,6 +213,7 @@ class RetrievalStreamTest {
   }
 
   @Test
+  @Tag("slow")
   void givenOpenStream_whenTheClientCloses_thenEverythingFails() {
     cluster.onAll(METHOD, batch -> Optional.empty());
     RetrievalStream stream = client.openRetrievalStream();

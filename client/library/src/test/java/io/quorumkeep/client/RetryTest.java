@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +82,7 @@ class RetryTest {
   }
 
   @Test
+  @Tag("slow")
   void givenOneNodeThatHangs_whenRetrieved_thenAnotherAnswersWithinTheDeadline() {
     cluster.node(0).hang("RetrieveKey");
 
@@ -235,6 +237,7 @@ class RetryTest {
   }
 
   @Test
+  @Tag("slow")
   void givenAllNodesFail_whenRetrieved_thenTheCallerHearsOfIt() {
     var bug = FakeErrors.of(Code.INTERNAL, "INTERNAL", "bug");
     cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, bug));
@@ -247,6 +250,7 @@ class RetryTest {
   }
 
   @Test
+  @Tag("slow")
   void givenAllNodesFail_whenTheCallerHasMuchTime_thenItIsNotSpentOnThem() {
     var bug = FakeErrors.of(Code.INTERNAL, "INTERNAL", "bug");
     cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, bug));
@@ -300,6 +304,7 @@ class RetryTest {
   }
 
   @Test
+  @Tag("slow")
   void givenLostAnswer_whenNoLeaderFollows_thenTheOutcomeStaysUnknown()
       throws InterruptedException {
     client.close();
@@ -355,6 +360,7 @@ class RetryTest {
   }
 
   @Test
+  @Tag("slow")
   void givenNodeRestarted_whenTheOthersAreGone_thenItIsFoundAgainWithinTheDeadline() {
     ShortDeadline.startingAt(
         Duration.ofSeconds(2),
@@ -398,6 +404,7 @@ class RetryTest {
   }
 
   @Test
+  @Tag("slow")
   void givenOneNodeOfThreeThatSaysNothing_whenRetrieved_thenItNamesAllAndWhatToCheck() {
     cluster.node(0).hang("RetrieveKey");
     cluster.node(1).close();

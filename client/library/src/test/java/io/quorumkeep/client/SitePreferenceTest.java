@@ -15,12 +15,14 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client in site "near", with one node there and two elsewhere. */
 @Timeout(240)
+@Tag("slow")
 class SitePreferenceTest {
   private static final int CALLS = 20;
 

@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Calls wait for a token that never comes, so nothing is sent. */
+@Tag("slow")
 class TokenCallLimitTest {
   private final CompletableFuture<String> token = new CompletableFuture<>();
 

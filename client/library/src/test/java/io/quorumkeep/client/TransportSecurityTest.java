@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -175,6 +176,7 @@ class TransportSecurityTest {
 
   /** Its machine takes the connection, but the process has no time yet. */
   @Test
+  @Tag("slow")
   void givenNodeTooBusyForTheHandshake_whenCalled_thenItIsAskedUntilTheTimeIsOver()
       throws IOException {
     try (ServerSocket busy = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());

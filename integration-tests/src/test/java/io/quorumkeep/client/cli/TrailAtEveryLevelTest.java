@@ -16,11 +16,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands find the same records whether the cluster searches and waits, or they must. */
+@Tag("slow")
 class TrailAtEveryLevelTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(25);
 

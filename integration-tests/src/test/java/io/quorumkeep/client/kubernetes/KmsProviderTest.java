@@ -54,10 +54,12 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The provider before a node in this process, asked as an API server asks. */
+@Tag("slow")
 class KmsProviderTest {
   private static final String KEY = "namespaces/kubernetes/keys/one";
   private static final String GRANT =

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.util.Collections;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A report says what it lacks. What it shows is in docs/by-example/reports.txt. */
+@Tag("slow")
 class ReportGapsTest {
   private ReportFixture cluster;
 

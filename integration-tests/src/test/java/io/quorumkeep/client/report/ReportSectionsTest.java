@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * which sections cite it with {@code report-sections.txt}. So a new operation cannot be left out of
  * the reports unnoticed.
  */
+@Tag("slow")
 class ReportSectionsTest {
   private static final Path EXPECTED =
       Path.of(System.getProperty("basedir", "."), "src/test/resources/report-sections.txt");

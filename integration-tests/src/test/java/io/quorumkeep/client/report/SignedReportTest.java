@@ -41,12 +41,14 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What an auditor is given: each format shows all of the report, and none can be changed. */
+@Tag("slow")
 class SignedReportTest {
   private static final Map<ReportFormat, Path> FILES = new EnumMap<>(ReportFormat.class);
 

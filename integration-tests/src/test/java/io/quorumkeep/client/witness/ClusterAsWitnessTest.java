@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class ClusterAsWitnessTest {
   }
 
   @Test
+  @Tag("slow")
   void givenLostDirectory_whenStartedAnew_thenTheClusterHasKeyAndLastCheckpoint()
       throws IOException {
     try (Witness witness = open("first")) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ class ScriptTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("scripts")
+  @Tag("slow")
   void givenScript_whenPlayed_thenEveryAnswerIsAsWritten(String name, @TempDir Path home)
       throws IOException {
     Regeneration regeneration =

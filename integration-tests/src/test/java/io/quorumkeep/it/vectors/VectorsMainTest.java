@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -75,6 +76,7 @@ class VectorsMainTest {
   }
 
   @Test
+  @Tag("slow")
   void givenPublishedVectors_whenRun_thenNoneFails() {
     String named = System.getenv(FOLDER);
 

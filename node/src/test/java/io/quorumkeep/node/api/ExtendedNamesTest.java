@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Capitals in names, and the tags and descriptions of AWS. */
@@ -74,6 +75,7 @@ class ExtendedNamesTest {
   }
 
   @Test
+  @Tag("slow")
   void givenKeysAtEveryLimit_whenListed_thenTheyAreWholeAndNoneIsLeftOut() {
     CreateKeyRequest.Builder request = create("").setDescription("a\r\n\t" + WIDE.repeat(8_188));
     for (int i = 1; i < Label.MAX_COUNT; i++) {

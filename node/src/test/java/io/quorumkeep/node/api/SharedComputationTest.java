@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api;
 
-import io.quorumkeep.node.crypto.algorithm.GeneratedKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.crypto.SecretBytes;
-import io.quorumkeep.node.crypto.SystemEntropy;
+import io.quorumkeep.node.crypto.algorithm.GeneratedKeys;
 import io.quorumkeep.node.crypto.algorithm.KeyKind;
 import io.quorumkeep.node.crypto.algorithm.KeyKindRegistry;
 import io.quorumkeep.node.domain.Origin;
@@ -22,11 +21,13 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One caller cannot take what all callers of the crypto service share. */
+@Tag("slow")
 class SharedComputationTest {
   private static final String KEY = "namespaces/pay/keys/k";
   private static final String DATA_KEY_PAIR =

@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import io.quorumkeep.node.domain.Origin;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Who may depend on whom. Each rule is also held against classes that break it, in the package
  * {@code violators}: so one that can no longer fail is noticed.
  */
+@Tag("slow")
 class ArchitectureTest {
   private static final String NODE = "io.quorumkeep.node";
   private static final String VIOLATORS = NODE + ".architecture.violators";

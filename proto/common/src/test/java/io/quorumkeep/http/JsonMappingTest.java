@@ -19,9 +19,11 @@ import io.grpc.MethodDescriptor;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holds our JSON to that of Google's library, on random messages of the whole schema. */
+@Tag("slow")
 class JsonMappingTest {
   private static final int ROUNDS = 30;
   private static final List<Route> ROUTES = new Routes().all();

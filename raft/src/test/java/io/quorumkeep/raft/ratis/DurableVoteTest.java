@@ -43,10 +43,12 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a member says must be on its disk first. A power cut is not needed to see the order. */
+@Tag("slow")
 class DurableVoteTest {
   private static final Duration WHILE = Duration.ofMillis(300);
   private static final long LATER = 1000;

@@ -28,9 +28,11 @@ import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class FailureTest {
   @TempDir Path directory;
   private TestCluster cluster;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -14,6 +13,7 @@ import io.quorumkeep.raft.storage.DurableDirectories;
 import io.quorumkeep.raft.storage.HighWaterMark;
 import io.quorumkeep.raft.testing.RecordingStateMachine;
 import io.quorumkeep.raft.testing.TestCluster;
+import io.quorumkeep.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -38,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("sweep")
 class FileMutationTest {
   private static final long SEED = Seeds.first();
-  private static final int MUTATIONS = Integer.getInteger("quorumkeep.mutations", Seeds.count(1_000));
+  private static final int MUTATIONS =
+      Integer.getInteger("quorumkeep.mutations", Seeds.count(1_000));
 
   @TempDir Path directory;
   private final Random random = new Random(SEED);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.testing.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

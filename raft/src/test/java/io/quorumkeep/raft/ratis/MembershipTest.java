@@ -21,12 +21,14 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class MembershipTest {
   private static final Duration TIMEOUT = TestCluster.TIMEOUT;
 
@@ -61,6 +63,7 @@ class MembershipTest {
   }
 
   @Test
+  @Tag("tools")
   void givenPromotionThatStillNeedsAnEarlierVoter_whenAsked_thenItsVoterIsNotSettled() {
     try (TestCluster cluster = TestCluster.growing(directory, 1, 3)) {
       // The leader must take the change before it misses its majority.
@@ -129,6 +132,7 @@ class MembershipTest {
 
   /** So it is when the initial members in its settings are not those that formed the cluster. */
   @Test
+  @Tag("tools")
   void givenInvitedNodeThatAsksForVotes_whenItIsAddedLater_thenItStillRuns() {
     try (TestCluster cluster = TestCluster.growing(directory, 1, 3)) {
       cluster.start("n1").introduce(cluster.peers());
@@ -284,6 +288,7 @@ class MembershipTest {
 
   /** So it is if the time for coming in is up while it reads the snapshot that it has got. */
   @Test
+  @Tag("tools")
   void givenNodeThatHasTheState_whenItComesInAgain_thenItIsNotSentAllAgain() {
     try (TestCluster cluster = TestCluster.growing(directory, 1, 2)) {
       cluster.link("n2");

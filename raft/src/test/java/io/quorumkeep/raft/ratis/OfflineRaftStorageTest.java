@@ -11,9 +11,11 @@ import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.testing.RecordingStateMachine;
 import io.quorumkeep.raft.testing.TestCluster;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class OfflineRaftStorageTest {
   @TempDir Path directory;
 

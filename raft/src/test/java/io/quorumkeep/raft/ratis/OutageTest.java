@@ -17,10 +17,12 @@ import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The network is out for a while, and old connections stay dead afterwards. */
+@Tag("slow")
 class OutageTest {
   /** A call on a dead connection takes a second, and gRPC alone would give it up after twelve. */
   private static final int MOST_CALLS = 8;

@@ -42,6 +42,7 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,7 @@ class PeerServerCustomizerTest {
   /** With P-521 first, the node has to ask for a second hello. */
   @ParameterizedTest
   @CsvSource({"X25519 P-256, X25519", "P-256, P_256", "P-521 P-384, P_384", "P-521, P_521"})
+  @Tag("slow")
   void givenMemberWithClassicalKeyExchanges_whenItCalls_thenItIsServedAndCounted(
       String offered, KeyExchange chosen) {
     TestPki.Issued issued = cluster.pki().issue("old", List.of("spiffe://test.quorumkeep/node/n2"));
@@ -174,6 +176,7 @@ class PeerServerCustomizerTest {
   }
 
   @Test
+  @Tag("slow")
   void givenNodeThatWasDown_whenItIsBack_thenCallsReachItSoon() {
     PeerId n3 = new PeerId("n3");
     assertFails(call("n1", n3, "echo", ""), Outcome.NOT_DELIVERED);
@@ -218,6 +221,7 @@ class PeerServerCustomizerTest {
   }
 
   @Test
+  @Tag("slow")
   void givenCertificatesOfTheClusterCaWithOtherNames_whenTheyCall_thenRefused() {
     List<List<String>> foreign =
         List.of(
@@ -248,6 +252,7 @@ class PeerServerCustomizerTest {
   }
 
   @Test
+  @Tag("slow")
   void givenMember_whenItSpeaksInItsOwnNameOnly_thenRaftListens() {
     TestPki.Issued issued =
         cluster.pki().issue("member", List.of("spiffe://test.quorumkeep/node/n2"));

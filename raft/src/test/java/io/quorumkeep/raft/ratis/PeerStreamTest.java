@@ -23,6 +23,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,6 +105,7 @@ class PeerStreamTest {
   }
 
   @Test
+  @Tag("slow")
   void givenCallsWithoutResponse_whenTheyTimeOut_thenEachKeepsItsDeadlineAndTheStreamReopens() {
     CompletableFuture<ByteString> patient = call("never", "", Duration.ofSeconds(3));
 
@@ -136,6 +138,7 @@ class PeerStreamTest {
   }
 
   @Test
+  @Tag("slow")
   void givenUnannouncedEntry_whenTheCommitIndexIsOfAnotherGroupOrTerm_thenNothingIsCommitted() {
     // A heartbeat may commit the entry meanwhile, but not in every attempt.
     Awaitility.await().atMost(LONG).untilAsserted(this::commitOnlyByTheLeadersWord);

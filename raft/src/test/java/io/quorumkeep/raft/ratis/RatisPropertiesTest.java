@@ -14,6 +14,7 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class RatisPropertiesTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("slow")
   void givenRunningNode_whenItsPropertiesAreReadBack_thenWhatCorrectnessRestsOnIsInForce() {
     RaftProperties running;
     try (TestCluster cluster = new TestCluster(directory, 1, LogLimits.DEFAULT)) {

@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class RestartTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
 
@@ -173,6 +175,7 @@ class RestartTest {
   }
 
   @Test
+  @Tag("tools")
   void givenDirectoryInMemory_whenStarted_thenRefusedUnlessAllowed() throws IOException {
     try (MemoryDirectory memory = MemoryDirectory.create();
         TestCluster cluster = new TestCluster(memory.path(), 1, LogLimits.DEFAULT)) {

@@ -19,6 +19,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ class SnapshotStoreTest {
   }
 
   @Test
+  @Tag("slow")
   void givenTransferThatWasCutShort_whenNoOtherComes_thenItIsRemovedAfterAWhile()
       throws IOException {
     Path cutShort = transfer("aborted");
@@ -149,6 +151,7 @@ class SnapshotStoreTest {
   }
 
   @Test
+  @Tag("slow")
   void givenCrashWhileRatisReplacedTheSnapshots_whenOpened_thenThoseOfBeforeAreBack()
       throws IOException {
     snapshotStore.take(leader, () -> {});

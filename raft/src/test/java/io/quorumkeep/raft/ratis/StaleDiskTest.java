@@ -21,10 +21,12 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** n1 and n3 commit an entry. Then n3 gets an old copy of its disk, and starts with n2. */
+@Tag("slow")
 class StaleDiskTest {
   private static final ByteString REVOCATION = ByteString.copyFromUtf8("revocation");
   private static final List<String> NODES = List.of("n1", "n2", "n3");

@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class StandaloneRpcTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("slow")
   void givenItsPeerPortIsTaken_whenAStandaloneMemberStarts_thenItLeadsAndCommits()
       throws IOException {
     try (TestCluster cluster = new TestCluster(directory, 1, LogLimits.DEFAULT)) {

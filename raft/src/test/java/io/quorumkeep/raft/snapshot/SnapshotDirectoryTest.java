@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class SnapshotDirectoryTest {
   }
 
   @Test
+  @Tag("slow")
   void givenAnyBitFlippedInAnyFile_whenVerified_thenRefusedNamingTheFile() throws IOException {
     snapshot.seal(CLUSTER, POSITION, null, () -> {});
 
@@ -102,6 +104,7 @@ class SnapshotDirectoryTest {
   }
 
   @Test
+  @Tag("slow")
   void givenMissingOrExtraFile_whenVerified_thenRefusedNamingTheFile() throws IOException {
     snapshot.seal(CLUSTER, POSITION, null, () -> {});
     Path extra = Files.writeString(snapshot.state().resolve("extra"), "?");

@@ -10,6 +10,7 @@ import io.quorumkeep.raft.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ class DurableDirectoriesTest {
   }
 
   @Test
+  @Tag("tools")
   void givenDirectoryInMemory_whenRequired_thenRefusedUnlessAllowed() throws IOException {
     try (MemoryDirectory memory = MemoryDirectory.create()) {
       assertThatThrownBy(() -> DurableDirectories.require(memory.path(), false))

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,7 @@ class QuorumkeepKmsClientTest {
         "quorumkeep://pay/card/1",
         "quorumkeep://namespaces/pay/keys/card/versions/1",
       })
+  @Tag("slow")
   void givenAnythingElse_whenAskedForAnAead_thenRefused(String uri) {
     assertThatThrownBy(() -> kms.getAead(uri)).isInstanceOf(GeneralSecurityException.class);
   }

@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No field of a record can be changed in its JSON without the verifier's notice. */
@@ -28,6 +29,7 @@ class EveryFieldTest {
       List.of("namespaces/pay/keys/card-ü", "namespaces/pay", "grants/one", "cluster");
 
   @Test
+  @Tag("slow")
   void givenRecordsOfEveryKind_whenAnyOneFieldIsChanged_thenItIsFoundAtItsRecord() {
     List<String> lines = lines(everyKind());
     assertThat(AuditTrails.firstBreak(lines)).isEmpty();

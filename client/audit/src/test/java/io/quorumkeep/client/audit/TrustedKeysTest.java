@@ -12,6 +12,7 @@ import io.quorumkeep.v1.AuditRecord;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TrustedKeysTest {
@@ -46,6 +47,7 @@ class TrustedKeysTest {
   }
 
   @Test
+  @Tag("slow")
   void givenProof_whenAnyByteIsChanged_thenItIsRefused() {
     String proof = cluster.proof(8, 11).toString();
 

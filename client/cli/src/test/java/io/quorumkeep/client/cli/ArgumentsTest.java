@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,7 @@ class ArgumentsTest {
   }
 
   @Test
+  @Tag("tools")
   void givenMachineWithoutLocale_whenStarted_thenItSaysWhatToSet() throws Exception {
     Process process =
         new ProcessBuilder(

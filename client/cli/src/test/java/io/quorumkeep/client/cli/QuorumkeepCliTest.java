@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -299,6 +300,7 @@ class QuorumkeepCliTest {
     "ABORTED, 5",
     "UNAVAILABLE, 6",
   })
+  @Tag("slow")
   void givenRefusal_whenRun_thenTheExitCodeAndTheMessageTell(Code code, int exit) {
     refuse("RotateKey", code, "SOME_REASON");
 
@@ -537,6 +539,7 @@ class QuorumkeepCliTest {
           audit verify --file /nowhere/audit.ndjson | /nowhere/audit.ndjson
           audit verify --file a --bootstrap-servers b | --bootstrap-servers
           """)
+  @Tag("slow")
   void givenWrongCommandLine_whenRun_thenNothingIsSentAndTheErrorNamesTheMistake(
       String command, String mistake) {
     int exit = cli.run(command.isEmpty() ? new String[0] : command.split(" ", -1));

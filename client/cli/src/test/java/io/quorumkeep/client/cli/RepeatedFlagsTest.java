@@ -31,6 +31,7 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +140,7 @@ class RepeatedFlagsTest {
         "--uri=spiffe://a/b,spiffe://a/c | 6:spiffe://a/b 6:spiffe://a/c",
         "--uri=https://a/b,c | 6:https://a/b,c",
       })
+  @Tag("slow")
   void givenNames_whenCertificateIsAskedFor_thenItHasEachOfThem(String flag, String expected)
       throws IOException {
     assertThat(cli.run("crypto", "certificate-request", "pay/tls", flag)).as(cli.err()).isZero();
@@ -169,6 +171,7 @@ class RepeatedFlagsTest {
         "--uri=example.org/pay | spiffe://",
         "--subject=pay.example.org | CN=pay.example.org",
       })
+  @Tag("slow")
   void givenWhatIsNoSuchName_whenCertificateIsAskedFor_thenItSaysWhatToWrite(
       String flag, String advice) {
     assertThat(cli.run("crypto", "certificate-request", "pay/tls", flag)).isEqualTo(1);

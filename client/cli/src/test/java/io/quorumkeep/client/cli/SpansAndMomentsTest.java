@@ -15,6 +15,7 @@ import io.quorumkeep.v1.CreateKeyResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +159,7 @@ class SpansAndMomentsTest {
         "--usage=all",
         "--algorithm=none",
       })
+  @Tag("slow")
   void givenValueOfAnotherForm_whenKeyIsCreated_thenNothingIsSent(String flag) {
     try (FakeCluster cluster = FakeCluster.start(directory, 1)) {
       CliRun cli = CliRun.of(cluster, home);

@@ -39,6 +39,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +73,7 @@ class QuorumkeepAdminTest {
   }
 
   @Test
+  @Tag("slow")
   void givenAllUnaryMethodsOfTheApi_whenCalledByName_thenTheNodeIsAskedThatAndItsAnswerReturned()
       throws ReflectiveOperationException {
     for (ServiceDescriptor service : FakeNode.SERVICES) {
@@ -175,6 +177,7 @@ class QuorumkeepAdminTest {
   }
 
   @Test
+  @Tag("slow")
   void givenNodesThatSayNothing_whenCalled_thenOnlyAChangeMayHaveTakenEffect() {
     cluster.nodes().forEach(node -> node.hang("RotateKey").hang("GetKey"));
 

@@ -21,11 +21,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
+@Tag("slow")
 class SignedFilesTest {
   private static final String RECEIPTS = "namespaces/pay/keys/receipts";
   private static final String VERSION = RECEIPTS + "/versions/3";

@@ -35,6 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,6 +95,7 @@ class InterceptorsTest {
   }
 
   @Test
+  @Tag("slow")
   void givenCurrentSpan_whenABatchTakesManyCalls_thenAllAreItsChildren() {
     cluster.node(0).refuse("Compute", FakeErrors.of(Code.PERMISSION_DENIED, "DENIED", "no"));
     Span parent = telemetry.getTracer("test").spanBuilder("request").startSpan();
@@ -113,6 +115,7 @@ class InterceptorsTest {
   }
 
   @Test
+  @Tag("slow")
   void givenMicrometer_whenCallsEnd_thenTheyAreTimedByMethodAndOutcome() {
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     ObservationRegistry observations = ObservationRegistry.create();

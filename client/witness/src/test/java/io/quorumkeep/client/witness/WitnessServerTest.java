@@ -26,6 +26,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,7 @@ class WitnessServerTest {
   }
 
   @Test
+  @Tag("slow")
   void givenCertificate_whenAsked_thenItAnswersOverTls() throws Exception {
     TestPki pki = TestPki.create(home, "witness");
     KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());

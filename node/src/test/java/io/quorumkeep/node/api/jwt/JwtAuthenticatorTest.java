@@ -51,6 +51,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -183,6 +184,7 @@ class JwtAuthenticatorTest {
   }
 
   @Test
+  @Tag("slow")
   void givenKeysOfRsa_whenTheySign_thenOnlyLongOnesWithTheirOwnAlgorithmCount() throws Exception {
     RSAKey rsa = new RSAKeyGenerator(2048).keyID("rsa").algorithm(JWSAlgorithm.PS256).generate();
     RSAKey weak = new RSAKeyGenerator(1024, true).keyID("weak").generate();
@@ -197,6 +199,7 @@ class JwtAuthenticatorTest {
   }
 
   @Test
+  @Tag("slow")
   void givenRotation_whenTokensCome_thenTheNewKeyCountsAtOnceAndTheOldOneEnds()
       throws JOSEException {
     start(discovery());
@@ -345,6 +348,7 @@ class JwtAuthenticatorTest {
   }
 
   @Test
+  @Tag("slow")
   void givenIssuerThatCannotBeTrusted_whenItsKeysAreRead_thenTheOperatorIsToldWhy() {
     JwksSource source = new JwksSource(settings(discovery()));
 

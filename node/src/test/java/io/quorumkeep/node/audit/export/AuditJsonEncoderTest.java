@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.audit.export;
 
-import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.audit.AuditRecordEncoding;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.state.codec.JcaSha256;
+import io.quorumkeep.testing.Sweep;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -155,6 +156,7 @@ class AuditJsonEncoderTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"\"time\":1", "\"class_uid\":6003", "\"chain_uid\":\"prod/audit/0\"", "\"ip\":"})
+  @Tag("slow")
   void givenAFieldRenamed_whenChecked_thenTheSchemaNotices(String field) throws IOException {
     AuditRecord record =
         record("GET_KEY", AuditDecision.ALLOWED, "10.0.0.1:1", "namespaces/a/keys/b", List.of());

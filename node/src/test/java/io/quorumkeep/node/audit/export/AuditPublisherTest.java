@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.audit.export;
 
-import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -10,6 +9,7 @@ import io.quorumkeep.node.audit.export.InMemoryAuditSink.Fault;
 import io.quorumkeep.node.domain.audit.ChainHead;
 import io.quorumkeep.node.runtime.time.ManualScheduler;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
+import io.quorumkeep.testing.Sweep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,12 +20,12 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 class AuditPublisherTest {
@@ -534,6 +534,7 @@ class AuditPublisherTest {
   }
 
   @Test
+  @Tag("slow")
   void givenABacklogOfHalfTheLimit_whenBackfilling_thenItRunsAtFullSpeed() {
     startBackfill(3_000);
 

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Witnesses that misbehave. {@code RollbackIT} has a good one. */
@@ -32,6 +33,7 @@ class HttpWitnessClientTest {
   }
 
   @Test
+  @Tag("slow")
   void givenAnswerThatStopsAfterItsHeaders_whenRead_thenItIsGivenUpInTime() throws IOException {
     assertFails(exchange -> exchange.sendResponseHeaders(200, 100), "TimeoutException");
   }

@@ -44,6 +44,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -99,6 +100,7 @@ class BackupSessionsTest {
   }
 
   @Test
+  @Tag("slow")
   void givenBackup_whenAnyBitOfItsStateIsFlipped_thenRefusedByDigestAndByKey() throws IOException {
     BackupSessions.Started begun = backups.begin().join();
     BackupFiles files = files(begun, parts(begun.name(), backups));

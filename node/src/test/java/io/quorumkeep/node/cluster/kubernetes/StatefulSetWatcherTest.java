@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class StatefulSetWatcherTest {
   }
 
   @Test
+  @Tag("slow")
   void givenStatefulSet_whenScaled_thenTheNumberFollowsAndStaysWithoutAnAnswer() {
     try (StatefulSetWatcher watch = StatefulSetWatcher.start(api(), "quorumkeep")) {
       await().until(() -> watch.getAsInt() == 3);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ class AlgorithmSelfTestTest {
   }
 
   @Test
+  @Tag("slow")
   void givenAllSchemes_whenTriedOneAfterTheOther_thenTheyWork() {
     AlgorithmSelfTest test = test(SchemeRegistry.all());
 

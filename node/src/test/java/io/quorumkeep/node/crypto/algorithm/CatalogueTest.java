@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -72,6 +73,7 @@ class CatalogueTest {
 
   @ParameterizedTest
   @MethodSource("quickKinds")
+  @Tag("slow")
   void givenNewMaterial_whenChecked_thenItIsGoodAndSmallAndNotTheSameAgain(KeyKind kind) {
     SecretBytes one = GeneratedKeys.of(kind);
     SecretBytes other = kind.generate(ENTROPY);
@@ -99,6 +101,7 @@ class CatalogueTest {
 
   @ParameterizedTest
   @MethodSource("quickKinds")
+  @Tag("slow")
   void givenMaterialForOthers_whenItComesBack_thenItIsTheSameKey(KeyKind kind) {
     SecretBytes material = GeneratedKeys.of(kind);
 

@@ -15,10 +15,12 @@ import org.bouncycastle.asn1.cms.AuthEnvelopedData;
 import org.bouncycastle.asn1.cms.ContentInfo;
 import org.bouncycastle.asn1.cms.EncryptedContentInfo;
 import org.bouncycastle.asn1.cms.GCMParameters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("slow")
 class CmsEscrowSealerTest {
   private static final RecoveryFixture RSA = RecoveryFixture.rsa(3072);
   private static final RecoveryFixture EC = RecoveryFixture.ec("secp384r1");

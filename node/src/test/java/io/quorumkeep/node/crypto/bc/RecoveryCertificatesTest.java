@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class RecoveryCertificatesTest {
   }
 
   @Test
+  @Tag("slow")
   void givenUnfitCertificates_whenRead_thenTheMessageSaysWhichAndWhy() throws IOException {
     assertUnfit(RecoveryFixture.rsa(2048), "has an RSA key of 2048 bits; at least 3072 are needed");
     assertUnfit(RecoveryFixture.ec("secp256k1"), "has an unsupported key");

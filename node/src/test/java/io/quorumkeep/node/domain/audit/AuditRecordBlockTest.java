@@ -1,21 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.audit;
 
-import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.node.ByteCorruption;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.testing.Sweep;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class AuditRecordBlockTest {
   /** Made by hand from the description of the format. */

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.audit;
 
-import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.node.ByteCorruption;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.testing.Sweep;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,8 +17,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class AuditRecordEncodingTest {
   /** Made with other tools from the description of the format. */

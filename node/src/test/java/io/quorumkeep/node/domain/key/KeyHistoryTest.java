@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.key;
 
-import io.quorumkeep.testing.Sweep;
 import static io.quorumkeep.node.domain.key.KeyFixtures.ALICE;
 import static io.quorumkeep.node.domain.key.KeyFixtures.NAME;
 import static io.quorumkeep.node.domain.key.KeyFixtures.NOON;
@@ -11,6 +10,7 @@ import static io.quorumkeep.node.domain.key.KeyState.DESTROYED;
 import static io.quorumkeep.node.domain.key.KeyState.PRE_ACTIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.testing.Sweep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,8 +21,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random commands on one key, in the order in which they are evaluated: whatever is accepted can

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.key;
 
-import io.quorumkeep.testing.Sweep;
 import static io.quorumkeep.node.domain.key.KeyFixtures.ALICE;
 import static io.quorumkeep.node.domain.key.KeyFixtures.NAME;
 import static io.quorumkeep.node.domain.key.KeyFixtures.NOON;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.key.LifecycleStep.Op;
+import io.quorumkeep.testing.Sweep;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +19,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * More than a million random commands, each evaluated by the code and by {@link KeyLifecycleModel}:

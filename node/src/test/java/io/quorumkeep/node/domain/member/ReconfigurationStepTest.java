@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.member;
 
-import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

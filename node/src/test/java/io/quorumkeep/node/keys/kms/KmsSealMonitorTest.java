@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class KmsSealMonitorTest {
   }
 
   @Test
+  @Tag("slow")
   void givenNoQuorum_whenTheKeyIsRotatedAgainAndAgain_thenEachReplacementIsAuditedInOrder() {
     Started node = form(kms.seal("transit"));
     hasQuorum = false;
@@ -137,6 +139,7 @@ class KmsSealMonitorTest {
 
   @ParameterizedTest
   @EnumSource(names = {"THROTTLE", "THROTTLE_AS_AWS", "UNAVAILABLE"})
+  @Tag("slow")
   void givenTransientFailuresAtAnyCall_whenChecked_thenTheRootKeyStays(FakeKms.Fault fault)
       throws IOException {
     Started node = form(kms.seal("transit"));

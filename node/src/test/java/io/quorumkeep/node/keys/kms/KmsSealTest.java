@@ -20,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,7 @@ class KmsSealTest {
     "DENY_DECRYPT, status 403: permission denied",
     "WRONG_PLAINTEXT, does not decrypt what it encrypted"
   })
+  @Tag("slow")
   void givenFault_whenSealing_thenTheErrorNamesKeyAndCause(FakeKms.Fault fault, String pattern) {
     kms.fault = fault;
     Duration timeout = Duration.ofMillis(fault == FakeKms.Fault.HANG ? 100 : 30_000);

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every way in which writes of an epoch file can end, several after another: what was acknowledged
  * last always loads, and what was forgotten is in no slot.
  */
+@Tag("slow")
 class EpochFileCrashTest {
   private static final String CLUSTER = "0b1f8c2e-5a3d-4e6f-9a7b-1c2d3e4f5a6b";
   private static final Path NAME = Path.of("epoch");

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The seal on a real HSM. The contract is tried in this process, because it asks so often that new
  * ones would take minutes.
  */
+@Tag("tools")
 class HsmSealTest extends SealContract {
   private static final byte[] DATA = {1, 2, 3};
   private static final SoftHsm HSM =

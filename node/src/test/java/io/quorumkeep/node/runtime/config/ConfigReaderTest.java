@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -640,6 +641,7 @@ class ConfigReaderTest {
   }
 
   @Test
+  @Tag("slow")
   void givenEachEndOfEachRange_whenAccepted_thenThePartsOfTheNodeAcceptItToo() {
     ConfigParseContext source = ConfigReader.newSource(directory.resolve("node.yaml"), Map.of());
     read(MINIMAL, source);

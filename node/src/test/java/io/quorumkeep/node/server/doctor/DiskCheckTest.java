@@ -7,10 +7,12 @@ import io.quorumkeep.raft.testing.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DiskCheckTest {
   @Test
+  @Tag("tools")
   void givenDataDirectoryInMemory_whenExamined_thenBrokenUnlessAllowed() throws IOException {
     try (MemoryDirectory memory = MemoryDirectory.create()) {
       assertThat(new DiskCheck(memory.path(), false).findings())

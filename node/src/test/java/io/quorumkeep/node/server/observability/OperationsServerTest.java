@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -189,6 +190,7 @@ class OperationsServerTest {
   }
 
   @Test
+  @Tag("slow")
   void givenHundredsWhoDoNotReadTheirAnswer_whenProbed_thenAnsweredAtOnce() throws Exception {
     server.serveDigest(() -> "0".repeat(100_000));
     try (StalledClients crowd = new StalledClients(server.port())) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.codec;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,8 +11,8 @@ import com.google.protobuf.UnknownFieldSet;
 import io.quorumkeep.log.v1.Label;
 import io.quorumkeep.log.v1.RotationPolicy;
 import io.quorumkeep.node.ByteCorruption;
-import io.quorumkeep.testing.Seeds;
 import io.quorumkeep.node.domain.CorruptLogException;
+import io.quorumkeep.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;

@@ -9,6 +9,7 @@ import io.quorumkeep.raft.PeerId;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -151,6 +152,7 @@ class BatchPacerTest {
   }
 
   @Test
+  @Tag("slow")
   void givenMoreRequestsThanABatchTakes_whenCpuIsShort_thenFullBatchesDoNotWait() {
     IntStream.range(0, 3 * FULL).forEach(caller -> call(1));
 

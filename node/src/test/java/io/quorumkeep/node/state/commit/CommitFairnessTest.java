@@ -8,6 +8,7 @@ import io.quorumkeep.node.state.commit.CommitFixture.Told;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A caller who asks for more than all others together must not be in their way. */
@@ -41,6 +42,7 @@ class CommitFairnessTest {
   }
 
   @Test
+  @Tag("slow")
   void givenManyGreedyCallers_whenTheyHaveBeenAtItForAWhile_thenEachHasItsShare() {
     int greedy = 50;
     for (int round = 0; round < 40; round++) {

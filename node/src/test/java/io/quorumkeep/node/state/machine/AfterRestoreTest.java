@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -87,6 +88,7 @@ class AfterRestoreTest {
 
   @ParameterizedTest
   @MethodSource("methodsWithRequests")
+  @Tag("slow")
   void givenRequestAfterTheBackup_whenRestoredTwice_thenBothDoAsDeclared(String method)
       throws IOException {
     try (FormerCluster former = new FormerCluster(method)) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
-import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.audit.MerkleProofs;
@@ -21,6 +20,7 @@ import io.quorumkeep.node.domain.checkpoint.KeptCheckpoint;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.MerkleProofReader;
+import io.quorumkeep.testing.Seeds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +30,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The tree that apply builds, and its proofs, against the definition in RFC 6962. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
-import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.api.ApiRequests;
@@ -28,6 +27,7 @@ import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.state.machine.DualControlModel.Paper;
 import io.quorumkeep.node.state.machine.DualControlModel.Right;
 import io.quorumkeep.node.state.machine.DualControlModel.Rules;
+import io.quorumkeep.testing.Sweep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,13 +38,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random commands, to the state machine and to {@link DualControlModel}: both say the same. */
+@Tag("slow")
 class DualControlModelTest {
   private static final int ENTRIES = 4_000;
   private static final int COMMANDS_IN_AN_ENTRY = 10;

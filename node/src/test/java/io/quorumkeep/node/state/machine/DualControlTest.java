@@ -139,6 +139,7 @@ class DualControlTest {
   }
 
   @Test
+  @Tag("slow")
   void givenAsManyOpenProposalsAsMayBe_whenOneIsClosedOrExpires_thenThereIsRoom() {
     int ofOne = GovernanceRules.MAX_OPEN_OF_ONE;
     int people = GovernanceRules.MAX_OPEN_PROPOSALS / ofOne;

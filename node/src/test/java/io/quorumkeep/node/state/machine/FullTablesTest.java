@@ -58,6 +58,7 @@ class FullTablesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {10, 11})
+  @Tag("slow")
   void givenTableFullOfExpiredGrants_whenADenyComes_thenOneGivesWayFromLevel11(int level) {
     begin(level);
     CreateGrantRequest.Builder grant =

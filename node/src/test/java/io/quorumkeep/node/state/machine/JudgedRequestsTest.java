@@ -62,6 +62,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code digests.txt} names the files with the digests of what they say, so that none can be
  * recreated with another content.
  */
+@Tag("slow")
 class JudgedRequestsTest {
   private static final Path FILES = Path.of("src/test/resources/golden/judged");
   private static final Path DIGESTS = FILES.resolve("digests.txt");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A key of very many versions: no entry is more work than a node can do at once. */
+@Tag("slow")
 class LargeKeyTest {
   private static final int VERSIONS = 50_000;
   private static final int MOST_ROWS = 2_000;

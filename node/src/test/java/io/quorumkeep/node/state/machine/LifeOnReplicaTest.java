@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
-import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.KeyName;
@@ -19,6 +18,7 @@ import io.quorumkeep.node.domain.key.LifecycleStep;
 import io.quorumkeep.node.domain.key.LifecycleStep.Op;
 import io.quorumkeep.node.domain.key.RandomLifecycle;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
+import io.quorumkeep.testing.Sweep;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,13 +28,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Lives as in KeyLifecycleModelTest, but through the log, the codecs and the store, several
  * commands in an entry: the outcomes, the rows and the index of deadlines are as the model says.
  */
+@Tag("slow")
 class LifeOnReplicaTest {
   private static final int LIVES = 60;
   private static final int ENTRIES = 40;

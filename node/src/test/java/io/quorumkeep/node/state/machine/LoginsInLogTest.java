@@ -80,6 +80,7 @@ class LoginsInLogTest {
   }
 
   @Test
+  @Tag("slow")
   void givenFullCluster_whenSomebodyLogsIn_thenThePrincipalWithTheMostLosesOne() {
     begin(LEVEL);
     String only = logIn(Requests.APP, 10, 1).get(0);
@@ -98,6 +99,7 @@ class LoginsInLogTest {
   }
 
   @Test
+  @Tag("slow")
   void givenFullCluster_whenSomePrincipalsHaveNoGrant_thenTheyGiveWayFirst() {
     begin(11);
     List<String> granted = logIn(Requests.ADMIN, 10, 1_000);
@@ -126,6 +128,7 @@ class LoginsInLogTest {
   }
 
   @Test
+  @Tag("slow")
   void givenAsManyCredentialsAsMayBe_whenOneMoreIsAskedFor_thenRefusedAlsoAfterAStart() {
     begin(LEVEL);
     replica.apply(

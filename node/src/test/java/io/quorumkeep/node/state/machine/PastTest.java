@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
-import java.util.stream.LongStream;
-import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.testing.Seeds;
 import io.quorumkeep.node.domain.Account;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
@@ -30,6 +27,8 @@ import io.quorumkeep.node.state.query.history.HistoryReader;
 import io.quorumkeep.node.state.query.history.PointInTime;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.testing.Seeds;
+import io.quorumkeep.testing.Sweep;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
@@ -39,11 +38,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The past made again from events is what it was: random histories, applied one command at a time,
@@ -165,7 +162,8 @@ class PastTest {
   @Test
   void givenUsesOnRecord_whenAskedWhetherTheyWereAllowed_thenAsWasDecided() {
     Map<Permission, Set<String>> seen = new EnumMap<>(Permission.class);
-    LongStream.range(Seeds.first(), Seeds.first() + 8).forEach(seed -> assertDecisionsAgain(seed, seen));
+    LongStream.range(Seeds.first(), Seeds.first() + 8)
+        .forEach(seed -> assertDecisionsAgain(seed, seen));
 
     for (Permission release : List.of(Permission.RETRIEVE_KEY, Permission.RETRIEVE_KEY_VERSION)) {
       assertThat(seen.get(release)).contains("", "PERMISSION_DENIED", "KEY_STATE_FORBIDS");

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
-import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.state.machine.StateMachineFixture.LogEntry;
 import io.quorumkeep.node.state.store.Table;
+import io.quorumkeep.testing.Sweep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,12 +17,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same log gives the same state: whoever applies it, and however often it begins again. */
@@ -110,6 +108,7 @@ class ReplayTest {
   }
 
   @Test
+  @Tag("slow")
   void givenHistories_whenGenerated_thenEveryTableHasRows() {
     Map<Table, Integer> rows = new EnumMap<>(Table.class);
     Set<String> decisions = new TreeSet<>();

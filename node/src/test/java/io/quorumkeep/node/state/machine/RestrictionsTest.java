@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -64,6 +65,7 @@ class RestrictionsTest extends RestoreFixture {
 
   @ParameterizedTest(name = "{0}, {1}")
   @MethodSource("cases")
+  @Tag("slow")
   void givenRestriction_whenChecked_thenItHolds(
       String name, Interruption interruption, List<String> lines) {
     raiseTo(OperationRegistry.all().highestLevel());

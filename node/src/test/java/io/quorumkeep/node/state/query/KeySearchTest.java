@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.query;
 
-import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.domain.KeyName;
@@ -23,6 +22,7 @@ import io.quorumkeep.node.state.store.KeyValueStore.Batch;
 import io.quorumkeep.node.state.store.RowKeys;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.Table;
+import io.quorumkeep.testing.Sweep;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,7 +34,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KeySearchTest {

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.store;
 
-import io.quorumkeep.testing.Sweep;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumkeep.testing.Sweep;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Against the store itself, which always says what is so. */
 final class CachedRowsTest {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -46,6 +47,7 @@ class AuditTrailSearchTest {
   }
 
   @Test
+  @Tag("slow")
   void givenALongTrail_whenSearchedEitherWay_thenJustTheWantedRecordsCome() {
     for (int i = 0; i < 330; i++) {
       api.node().advance(Duration.ofSeconds(i % 2));

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Conditions that look into uses, for calls with many items and dry runs of many pages. */
@@ -135,6 +136,7 @@ class ConditionsOfUsesTest {
   }
 
   @Test
+  @Tag("slow")
   void givenTwoBoundsOnManyPages_whenOneIsRevokedInADryRun_thenTheOtherIsUsedUpSooner() {
     grant("first", "busy", GrantConditions.newBuilder().setUsesPerDay(30));
     grant("second", "busy", GrantConditions.newBuilder().setUsesPerDay(120));
@@ -152,6 +154,7 @@ class ConditionsOfUsesTest {
   }
 
   @Test
+  @Tag("slow")
   void givenAsManyBoundsAsADryRunFollows_whenThereIsOneMore_thenItSaysSo() {
     GrantConditions.Builder one = GrantConditions.newBuilder().setUsesPerDay(1);
     IntStream.range(0, 100).forEach(number -> grant("many-" + number, "many", one));

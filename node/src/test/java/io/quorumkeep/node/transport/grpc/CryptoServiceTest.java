@@ -57,6 +57,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -233,6 +234,7 @@ class CryptoServiceTest {
   }
 
   @Test
+  @Tag("slow")
   void givenExportableKey_whenExportedForAKeyPairAndImported_thenItIsTheSameKey() {
     for (KeyAlgorithm transport :
         List.of(
@@ -343,6 +345,7 @@ class CryptoServiceTest {
   }
 
   @Test
+  @Tag("slow")
   void givenPolicy_whenItNamesKeysForPkcs1Signatures_thenOnlyThenTheyCanBeMadeAndSign()
       throws GeneralSecurityException {
     CreateKeyRequest request =

@@ -28,12 +28,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** OpenSSL and Python's cryptography, which nobody here wrote, agree with the crypto service. */
+@Tag("tools")
 class InteropTest {
   private static final ByteString TEXT = ByteString.copyFromUtf8("4111 1111 1111 1111");
   private static final ByteString CONTEXT = ByteString.copyFromUtf8("customer 7");

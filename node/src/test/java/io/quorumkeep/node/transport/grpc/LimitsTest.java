@@ -40,6 +40,7 @@ import java.util.concurrent.TimeoutException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each limit of the client plane, exceeded. */
@@ -193,6 +194,7 @@ class LimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void givenConnectionThatResetsItsCalls_whenThereAreTooMany_thenItIsClosed()
       throws InterruptedException, TimeoutException {
     ManagedChannel channel = api.connect(api.pki().client("resetter"), "TLSv1.3");

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /** Whatever callers do to the client plane, they cannot fill a disk with what it logs. */
 @Isolated("counts all that this JVM logs")
+@Tag("slow")
 class LoudCallersTest {
   private static final int TIMES = 40;
   private static final int OWN_CONNECTIONS = 1;

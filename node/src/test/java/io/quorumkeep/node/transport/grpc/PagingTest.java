@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +79,7 @@ class PagingTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1_000, 7, 1_105, 5_000})
+  @Tag("slow")
   void givenManyKeys_whenPagedThrough_thenEachOnceInOrderAndNoOthers(int size) {
     int expected = size == 0 ? 50 : Math.min(size, 1_000);
     List<String> names = new ArrayList<>();
@@ -101,6 +103,7 @@ class PagingTest {
   }
 
   @Test
+  @Tag("slow")
   void givenLargeKeys_whenListed_thenPagesAreCutBeforeTheyAreTooLarge()
       throws InterruptedException, ExecutionException, TimeoutException {
     Map<String, String> labels = new TreeMap<>();

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.grpc;
 
-import org.junit.jupiter.api.Tag;
-import io.quorumkeep.testing.Seeds;
 import static io.quorumkeep.node.transport.grpc.ApiFixture.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.quorumkeep.testing.Seeds;
 import io.quorumkeep.v1.BackupServiceGrpc;
 import io.quorumkeep.v1.ClusterServiceGrpc;
 import io.quorumkeep.v1.GetKeyRequest;
@@ -18,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Messages that nobody would write: every one is answered, none as a failure of the node. */

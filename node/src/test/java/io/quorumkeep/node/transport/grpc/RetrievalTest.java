@@ -27,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -191,6 +192,7 @@ class RetrievalTest {
         "namespaces/pay/keys/c\u0000d",
         "/namespaces/pay/keys/card"
       })
+  @Tag("slow")
   void givenNameThatIsNone_whenRetrieved_thenTheFieldIsNamed(String name) {
     ApiFixture.Refusal refusal = refusal(() -> retrieve(name, ""));
 
@@ -247,6 +249,7 @@ class RetrievalTest {
   }
 
   @Test
+  @Tag("slow")
   void givenNoLeader_whenTheServersTimeoutEnds_thenNoEffect() {
     api.node().leaderless(true);
 

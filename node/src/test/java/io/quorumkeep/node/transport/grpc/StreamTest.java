@@ -25,6 +25,7 @@ import java.util.concurrent.TimeoutException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StreamTest {
@@ -77,6 +78,7 @@ class StreamTest {
   }
 
   @Test
+  @Tag("slow")
   void givenManyRequests_whenStreamed_thenEachIsAnsweredOnceWithMaterial()
       throws InterruptedException, ExecutionException, TimeoutException {
     Answers answers = open(true);
@@ -98,6 +100,7 @@ class StreamTest {
   }
 
   @Test
+  @Tag("slow")
   void givenLogThatStandsStill_whenMoreIsSentThanMayBeUnanswered_thenTheRestWaits()
       throws InterruptedException, ExecutionException, TimeoutException {
     api.node().holdLog();
@@ -116,6 +119,7 @@ class StreamTest {
   }
 
   @Test
+  @Tag("slow")
   void givenClientThatTakesNoAnswers_whenItSends_thenTheServerStopsReading()
       throws InterruptedException, ExecutionException, TimeoutException {
     Answers answers = open(false);

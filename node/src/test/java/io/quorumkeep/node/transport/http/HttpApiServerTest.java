@@ -34,6 +34,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,7 @@ class HttpApiServerTest {
     "431, GET /echo HTTP/1.1|A: LONG||",
     "431, GET /LONG HTTP/1.1||"
   })
+  @Tag("slow")
   void givenBadInput_whenSent_thenTheAdapterTellsTheErrorAtOnce(int code, String request)
       throws IOException {
     String text =
@@ -129,6 +131,7 @@ class HttpApiServerTest {
   }
 
   @Test
+  @Tag("tools")
   void givenAnAddressThatHoldsAllPlaces_whenAnotherComes_thenItGetsOneAndKeepsIt()
       throws IOException {
     Socket oldest = send(connect(2), ECHO);
@@ -146,6 +149,7 @@ class HttpApiServerTest {
   }
 
   @Test
+  @Tag("tools")
   void givenManyLargeBodiesThatAreOnlyAnnounced_whenAnotherComes_thenItHasRoom()
       throws IOException {
     http.close();
@@ -160,6 +164,7 @@ class HttpApiServerTest {
   }
 
   @Test
+  @Tag("tools")
   void givenAnAddressWhoseBodiesFillItsShare_whenItSendsMore_thenOnlyItIsRefusedForAWhile()
       throws IOException {
     http.close();

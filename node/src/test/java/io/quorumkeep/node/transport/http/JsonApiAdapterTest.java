@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http;
 
-import io.quorumkeep.testing.Seeds;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import io.quorumkeep.http.Route;
 import io.quorumkeep.http.Routes;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.transport.grpc.ApiMethods;
+import io.quorumkeep.testing.Seeds;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -27,6 +27,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class JsonApiAdapterTest {
   }
 
   @Test
+  @Tag("slow")
   void givenEveryUnaryMethod_whenAskedWithoutARightOrAnIdentity_thenItIsRefused() {
     for (Route route : ROUTES) {
       String method = route.schema().getName();
@@ -154,6 +156,7 @@ class JsonApiAdapterTest {
   }
 
   @Test
+  @Tag("slow")
   void givenDamagedRequestsOfEveryMethod_whenSent_thenNoneIsAFaultOfTheServer(@TempDir Path tls) {
     long seed = Seeds.first();
     Random random = new Random(seed);

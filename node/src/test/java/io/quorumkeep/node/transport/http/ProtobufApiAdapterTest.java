@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ class ProtobufApiAdapterTest {
   }
 
   @Test
+  @Tag("slow")
   void givenEveryUnaryMethod_whenAskedWithoutAGrantOrAnIdentity_thenItIsRefused() {
     for (Route route : new Routes().all()) {
       String method = route.schema().getName();

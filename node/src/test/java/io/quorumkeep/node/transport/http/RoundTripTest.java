@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http;
 
-import io.quorumkeep.testing.Sweep;
 import static io.quorumkeep.node.transport.http.AllApis.KEYS;
 import static io.quorumkeep.node.transport.http.AllApis.base64;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.transport.grpc.ApiFixture;
+import io.quorumkeep.testing.Sweep;
 import io.quorumkeep.v1.ComputeItem;
 import io.quorumkeep.v1.ComputeRequest;
 import io.quorumkeep.v1.ComputeResult;
@@ -32,8 +32,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** What any API produces, every API takes back, at and around the limits of a default node. */
 class RoundTripTest {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http;
 
-import io.quorumkeep.testing.Sweep;
 import static io.quorumkeep.node.transport.http.AllApis.KEYS;
 import static io.quorumkeep.node.transport.http.AllApis.base64;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.testing.Sweep;
 import io.quorumkeep.v1.DecryptRequest;
 import io.quorumkeep.v1.EncryptRequest;
 import io.quorumkeep.v1.KeyAlgorithm;
@@ -22,11 +22,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two accepted inputs never mean the same bytes, unless the protocol says so. */
@@ -112,6 +112,7 @@ class SpellingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"tenant1", "tenant1=", "pay-100", "a-b_c+d/", "YQ", "user_42abc"})
+  @Tag("tools")
   void givenDataUnderARefusedContext_whenTheRecipeOfTheDocsIsRun_thenItDecrypts(String context)
       throws Exception {
     EncryptRequest old =

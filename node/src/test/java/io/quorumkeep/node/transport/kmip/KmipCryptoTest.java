@@ -18,6 +18,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
 import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,6 +143,7 @@ class KmipCryptoTest extends KmipTestBase {
     "RSA, 2048, PaddingMethod=PSS HashingAlgorithm=SHA_256 MaskGeneratorHashingAlgorithm=SHA_256,"
         + " RSASSA-PSS"
   })
+  @Tag("slow")
   void givenKeyPair_whenItSigns_thenTheJdkAndTheClusterAgree(
       String algorithm, int bits, String parameters, String scheme) throws Exception {
     createPair(

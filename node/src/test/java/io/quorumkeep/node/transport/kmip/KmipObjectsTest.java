@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ class KmipObjectsTest extends KmipTestBase {
 
   @ParameterizedTest
   @ValueSource(strings = {"1.0", "1.1", "1.2", "1.3", "1.4", "2.0", "2.1"})
+  @Tag("slow")
   void givenAnyVersion_whenAKeyIsRead_thenTheResponseHasThatVersionAndOneAuditRecord(
       String version) {
     KmipFixture.createAes(client, "");

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.kmip;
 
-import io.quorumkeep.testing.Sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -9,6 +8,7 @@ import io.quorumkeep.node.transport.kmip.wire.KmipException;
 import io.quorumkeep.node.transport.kmip.wire.Tag;
 import io.quorumkeep.node.transport.kmip.wire.Ttlv;
 import io.quorumkeep.node.transport.kmip.wire.TtlvDecoder;
+import io.quorumkeep.testing.Sweep;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,8 +17,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded properties of the decoder and of what follows it. */
 class KmipPropertiesTest {

@@ -13,6 +13,7 @@ import io.quorumkeep.v1.Decision;
 import io.quorumkeep.v1.GetKeyResponse;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ class KmipRefusalsTest extends KmipTestBase {
           Get ID=$key KeyWrapType=3                        | InvalidField               | INVALID_ARGUMENT
           Encrypt ID="missing" Data=#78                    | ObjectNotFound             | KEY_NOT_FOUND
           """)
+  @Tag("slow")
   void givenRuleOfTheProtocol_whenItRefuses_thenOneRecordSaysSo(
       String request, String error, String reason) {
     long before = fixture.node().auditSequence();

@@ -163,6 +163,7 @@ class KmipServerTest extends KmipTestBase {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("slow")
   void givenCallerThatAnnouncesManyLargeMessages_whenItsShareIsUsed_thenOthersAreStillServed() {
     byte[] header =
         ByteBuffer.allocate(8).putInt(0x42007801).putInt(KmipFixture.MAX_MESSAGE - 8).array();

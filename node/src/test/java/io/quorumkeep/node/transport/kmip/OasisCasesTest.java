@@ -16,11 +16,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plays the OASIS cases in the folder that QUORUMKEEP_KMIP_CASES names, if it names one. */
+@Tag("slow")
 class OasisCasesTest extends KmipTestBase {
   /** As docs/guides/kmip.md lists them, each with what the server says. */
   private static final Map<String, String> FAILING =

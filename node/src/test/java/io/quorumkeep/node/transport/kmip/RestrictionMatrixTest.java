@@ -41,6 +41,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -182,6 +183,7 @@ class RestrictionMatrixTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void givenRestriction_whenEachWayIsTried_thenWhatItCoversIsRefusedAndRecorded(
       Restriction restriction, @TempDir Path directory) throws IOException {
     SoftAssertions softly = new SoftAssertions();

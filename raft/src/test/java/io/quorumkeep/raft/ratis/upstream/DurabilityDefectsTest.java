@@ -39,6 +39,7 @@ import org.apache.ratis.util.AutoCloseableLock;
 import org.apache.ratis.util.FileUtils;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class DurabilityDefectsTest {
 
   /** The vote is renamed into place, so a power cut can undo it until the directory is forced. */
   @Test
+  @Tag("slow")
   void givenVoter_whenItGrantsAVote_thenItForcesTheFileButNotItsDirectory() throws IOException {
     startAsVoter();
     Path events = directory.resolve("events.jfr");
@@ -226,6 +228,7 @@ class DurabilityDefectsTest {
 
   /** A checksum should reveal the damage. After a purge, the members are known from this alone. */
   @Test
+  @Tag("slow")
   void givenFlippedBitInTheMemberFile_whenItIsRead_thenAnotherNodeIsAMember() throws IOException {
     startAsVoter();
     await().until(() -> n1.info().getLastAppliedIndex() == 0);

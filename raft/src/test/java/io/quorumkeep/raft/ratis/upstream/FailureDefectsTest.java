@@ -23,6 +23,7 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class FailureDefectsTest {
 
   /** The state machine should be told, as it is when an election shuts the division down. */
   @Test
+  @Tag("slow")
   void givenApplyThatThrows_whenTheDivisionCloses_thenTheServerRunsOnAndReportsNothing()
       throws IOException {
     try (Gate apply = new Gate()) {

@@ -20,6 +20,7 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class LeadershipDefectsTest {
 
   /** It should step down after one election timeout, as an idle leader does. */
   @Test
+  @Tag("slow")
   void givenLeaderThatKeepsGettingWrites_whenItLosesTheMajority_thenItLeadsUntilTheyStop()
       throws IOException {
     n1.electionTimeout(ELECTION_TIMEOUT);

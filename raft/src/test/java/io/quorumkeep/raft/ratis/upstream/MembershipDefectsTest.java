@@ -21,6 +21,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.PeerProxyMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +99,7 @@ class MembershipDefectsTest {
    * transport has this defect, so these two servers use it, on loopback.
    */
   @Test
+  @Tag("slow")
   void givenNodeThatHasTheWholeLog_whenItIsAdded_thenItsMatchIndexStaysUnknownAndTheChangeWaits()
       throws IOException {
     try (ScriptedServer n2 = new ScriptedServer(directory, "n2")) {
@@ -126,6 +128,7 @@ class MembershipDefectsTest {
 
   /** Only a node that was removed should be told so. This one may be about to be added. */
   @Test
+  @Tag("slow")
   void givenNodeThatNeverWasAMember_whenItAsksTheLeaderForAVote_thenItIsToldToShutDown()
       throws IOException {
     n1.start();

@@ -34,6 +34,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -248,6 +249,7 @@ class GovernanceCommandTest {
         "proposal list --state open",
         "proposal withdraw lower-it",
       })
+  @Tag("slow")
   void givenMisuse_whenRun_thenSaidAndNothingIsChanged(String command) {
     assertThat(cli.run(command.split(" ", -1))).isEqualTo(1);
 

@@ -17,9 +17,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks every intermediate state of random rollouts against a model of access decisions. */
+@Tag("slow")
 class AccessRolloutTest {
   private static final int SEEDS = 3_000;
   private static final List<Permission> PERMISSIONS =

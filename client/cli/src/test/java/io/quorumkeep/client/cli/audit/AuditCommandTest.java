@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,7 @@ class AuditCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void givenFile_whenVerified_thenNoConnectionIsNeeded() throws IOException {
     Path file = write(trail);
 

@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ class SoftDeleteTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"gs://backups", ACCOUNT + "/backups"})
+  @Tag("slow")
   void givenSoftDelete_whenDestroyed_thenItFailsUntilTheRetentionHasEnded(String url)
       throws IOException {
     ObjectStore store = open(url);
@@ -69,6 +71,7 @@ class SoftDeleteTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"gs://backups", ACCOUNT + "/backups"})
+  @Tag("slow")
   void givenNoSoftDelete_whenDestroyed_thenNoVersionIsLeft(String url) throws IOException {
     hasPolicy = false;
 

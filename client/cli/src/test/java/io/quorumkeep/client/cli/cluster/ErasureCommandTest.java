@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -135,6 +136,7 @@ class ErasureCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void givenErasureUnderWay_whenWatched_thenUntilItIsDone() {
     AtomicInteger looks = new AtomicInteger();
     cluster

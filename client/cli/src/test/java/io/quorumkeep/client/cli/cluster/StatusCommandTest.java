@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class StatusCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void givenNoLeader_whenAsked_thenItSaysWhoIsMissingSinceWhenAndWhatToDo() {
     cluster.node(0).answer("GetNodeStatus", seenBy("node-1", ""));
     cluster.node(1).answer("GetNodeStatus", seenBy("node-2", ""));
@@ -125,6 +127,7 @@ class StatusCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void givenBusyNodes_whenAsked_thenItWaitsAsLongAsItWasTold() {
     for (int i = 0; i < 3; i++) {
       GetNodeStatusResponse answer = seenBy("node-" + (i + 1), "node-2");
@@ -139,6 +142,7 @@ class StatusCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void givenElection_whenAsked_thenItWaitsForTheLeader() {
     for (int i = 0; i < 3; i++) {
       cluster.node(i).answer("GetNodeStatus", voter(seenBy("node-" + (i + 1), "")));

@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -263,6 +264,7 @@ class CryptoCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void givenFile_whenEncryptedAndDecrypted_thenItIsTheSameAndNothingIsOverwritten()
       throws IOException {
     ByteString key = ByteString.copyFrom(new byte[32]);
@@ -308,6 +310,7 @@ class CryptoCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void givenSignedFile_whenVerified_thenTheSignerIsNamedAndMayBeDemanded() throws IOException {
     answer(
         "GetPublicKey",

@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,6 +97,7 @@ class OutputTargetTest {
   }
 
   @Test
+  @Tag("tools")
   void givenLinkOrDevice_whenWritten_thenWhatItLeadsToIsUsed() throws IOException {
     Path link = Files.createSymbolicLink(home.resolve("link"), Path.of("real"));
 

@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A directory and a bucket behave alike. */
 @ExtendWith(CommonS3Server.class)
 @Timeout(120)
+@Tag("slow")
 class FolderTest {
   private static final String FILE = "state";
   private static final String PARTS = "backups/monday";

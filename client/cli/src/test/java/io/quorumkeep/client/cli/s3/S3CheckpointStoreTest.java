@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,6 +27,7 @@ import software.amazon.awssdk.services.s3.model.ObjectLockEnabled;
 
 @ExtendWith(CommonS3Server.class)
 @Timeout(120)
+@Tag("slow")
 class S3CheckpointStoreTest {
   private static final String BUCKET = "locked";
   private static final Duration LOCK = Duration.ofDays(30);

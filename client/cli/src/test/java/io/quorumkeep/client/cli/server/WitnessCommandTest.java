@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ class WitnessCommandTest {
   @TempDir Path home;
 
   @Test
+  @Tag("tools")
   void givenWitnessAsAProcess_whenASecondStarts_thenOnlyItsKeyCanBeHad() throws Exception {
     Files.createFile(home.resolve("trust"));
     // The first line of the witness is its key, and the second says that it listens.

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -37,6 +38,7 @@ class RocksDamageTest {
   @TempDir private Path root;
 
   @Test
+  @Tag("slow")
   void givenBitFlippedAnywhereInATableFile_whenOpenedAndVerified_thenTheFileIsNamed()
       throws Exception {
     fill();
@@ -128,6 +130,7 @@ class RocksDamageTest {
   }
 
   @Test
+  @Tag("slow")
   void givenManifestFlippedOrCutAnywhere_whenOpened_thenRefusedOrNothingIsLost() throws Exception {
     fill();
     Path manifest = manifest();
@@ -159,6 +162,7 @@ class RocksDamageTest {
   }
 
   @Test
+  @Tag("slow")
   void givenAnyBitOfTheManifestFlipped_whenChecked_thenItIsNotMistakenForATornWrite()
       throws Exception {
     open().close();
@@ -328,6 +332,7 @@ class RocksDamageTest {
   }
 
   @Test
+  @Tag("slow")
   void givenDamagedTable_whenACompactionReadsIt_thenTheNextCommitReportsDamage() throws Exception {
     fill();
     flip(largestTable(), 8 * 1000);

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyHandle;
@@ -103,6 +104,7 @@ class RocksKeyValueStoreTest extends KeyValueStoreContract {
   }
 
   @Test
+  @Tag("slow")
   void givenTableThatOnlyGrowsAtItsEnd_whenManySnapshotsAreTaken_thenItsFilesStayFew()
       throws IOException {
     Path root = temporary.resolve("old");

@@ -42,10 +42,12 @@ import javax.crypto.spec.PSource;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys of the origin EXTERNAL use imported material, and no other. */
+@Tag("slow")
 class ImportActionsTest {
   private static final String KEY = "{'KeyId':'%s'}";
   private static final String PARAMETERS =

@@ -15,6 +15,7 @@ import io.quorumkeep.v1.Permission;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class KeyStatesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {10, 11})
+  @Tag("slow")
   void givenKeyPendingDeletion_whenChanged_thenItIsRefusedAndStaysAsItWas(int level) {
     try (HttpFixture http = HttpFixture.of(SingleNode.startAt(level), directory)) {
       KmsUser admin = KmsUser.of(http, "admin");

@@ -41,6 +41,7 @@ import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -215,6 +216,7 @@ class KmsActionsTest {
   }
 
   @Test
+  @Tag("slow")
   void givenAnRsaKey_whenJavaOrTheClusterEncrypts_thenTheClusterDecryptsBoth() throws Exception {
     String key = admin.createKey("{'KeySpec':'RSA_3072','KeyUsage':'ENCRYPT_DECRYPT'}");
     String byRsa = "{'KeyId':'%s','%s':'%s','EncryptionAlgorithm':'RSAES_OAEP_SHA_256'}";
@@ -353,6 +355,7 @@ class KmsActionsTest {
           ListKeys    | 'Marker':'x'                                      | InvalidMarker
           GenerateDataKey | 'KeyId':'%s','NumberOfBytes':0                | Validation
           """)
+  @Tag("slow")
   void givenWhatCannotBeHonoured_whenAsked_thenItIsRefused(
       String action, String fields, String type) {
     assertThat(admin.refusal(action, "{" + fields + "}", admin.createKey("{}")))

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http.aws;
 
-import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.transport.http.HttpFixture;
+import io.quorumkeep.testing.Seeds;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.RevokeCredentialRequest;
 import java.net.http.HttpRequest;
@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -170,6 +171,7 @@ class SigV4RequestTest {
   }
 
   @Test
+  @Tag("slow")
   void givenWrongValuesInGoodRequests_whenSigned_thenNoneIsAnErrorOfTheNode() {
     String key = admin.createKey("{}");
     admin.ask("CreateAlias", "{'AliasName':'alias/a','TargetKeyId':'%s'}", key);

@@ -24,6 +24,7 @@ import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -218,6 +219,7 @@ class TransitKeysTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ecdsa-p256", "rsa-3072"})
+  @Tag("slow")
   void givenExportableKeyPair_whenExported_thenItsPemHoldsTheSamePublicKey(String type)
       throws IOException {
     admin.write("t/keys/" + type, "{'type':'" + type + "'}");
@@ -239,6 +241,7 @@ class TransitKeysTest {
   }
 
   @Test
+  @Tag("slow")
   void givenPolicyThatListsAlgorithms_whenRsaSignsWithPkcs1_thenOnlyOldSignaturesStillVerify() {
     admin.write("rs/keys/k", "{'type':'rsa-3072'}");
     String pkcs1 = INPUT + ",'signature_algorithm':'pkcs1v15'";

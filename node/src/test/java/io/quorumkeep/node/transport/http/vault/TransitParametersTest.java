@@ -25,6 +25,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class TransitParametersTest {
 
   @ParameterizedTest
   @CsvSource({"2, 3, 1", "32, 32, 1002"})
+  @Tag("slow")
   void givenVersionGapOfARestore_whenAKeyIsRead_thenEarlierVersionsAreListed(
       int rotations, int listed, String oldest, @TempDir Path directory) {
     try (HttpFixture own = HttpFixture.of(SingleNode.withVersionGap(), directory)) {
@@ -67,6 +69,7 @@ class TransitParametersTest {
   }
 
   @Test
+  @Tag("slow")
   void givenPssSignatureWithAnySalt_whenVerified_thenSaltLengthDecides() throws Exception {
     admin.gateway(
         CreateKeyRequest.newBuilder()

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -168,6 +169,7 @@ class VaultAuthEndpointsTest {
   }
 
   @Test
+  @Tag("slow")
   void givenTokenOfACertificate_whenItsCaIsRemoved_thenItIsRefused() throws IOException {
     VaultCaller holder = holder(admin.write("auth/cert/login", ""));
     assertThat(holder.write("t/random", "").code()).isEqualTo(200);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http.vault;
 
-import io.quorumkeep.testing.Seeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.http.JsonValue;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.transport.http.HttpFixture;
+import io.quorumkeep.testing.Seeds;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.GetKeyResponse;
 import io.quorumkeep.v1.Key;
@@ -34,6 +34,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -170,6 +171,7 @@ class VaultTransitTest {
     "ed25519, sha2-256, jws, Ed25519, Ed25519",
     "rsa-3072, sha2-256, asn1, RSA, RSASSA-PSS"
   })
+  @Tag("slow")
   void givenSignature_whenVerified_thenTheJdkAgrees(
       String type, String hash, String form, String kind, String scheme) throws Exception {
     create(type, type);
@@ -436,6 +438,7 @@ class VaultTransitTest {
   }
 
   @Test
+  @Tag("slow")
   void givenMalformedRequests_whenSent_thenEachGetsAnAnswerOfVault() {
     long seed = Seeds.first();
     Random random = new Random(seed);
