@@ -215,7 +215,7 @@ public final class QuorumkeepCli {
   }
 
   /** Runs one command; returns the number of its {@link ExitCode}. */
-  static int run(Terminal terminal, String... args) {
+  public static int run(Terminal terminal, String... args) {
     List<String> words = List.of(args);
     ErrorPrinter errors = new ErrorPrinter(terminal.err());
     CommandLine line = line(name -> name.equals(ROOT.name()) || words.contains(name));

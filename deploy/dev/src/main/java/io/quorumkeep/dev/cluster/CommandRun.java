@@ -1,22 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.dev.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorumkeep.client.cli.QuorumkeepCli;
+import io.quorumkeep.client.cli.io.Terminal;
+import io.quorumkeep.common.DaemonThreads;
+import io.quorumkeep.node.Main;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.ToIntFunction;
+import picocli.CommandLine;
 
 /**
- * A command that ran as a separate process, to its end.
+ * A command that ran to its end. With a {@link Room} it ran as a separate process. Without one it
+ * ran in this process, which saves the start of a JVM, and its log lines went to the log of this
+ * process.
  *
  * @param output what it wrote, errors among it
  */
 public record CommandRun(int exitCode, String output) {
-  private static final Room USUAL = new Room(List.of(), Duration.ofSeconds(60));
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String CLIENT = "io.quorumkeep.client.cli.QuorumkeepCli";
   private static final String SERVER = "io.quorumkeep.node.Main";
 
@@ -39,10 +56,12 @@ public record CommandRun(int exitCode, String output) {
 
   /** A command that talks to a cluster as its administrator. */
   public static CommandRun ofClient(LocalCluster cluster, String... arguments) throws IOException {
-    return ofClient(cluster, USUAL, arguments);
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.addAll(connection(cluster));
+    return runClientHere(all);
   }
 
-  /** As above, for a command with much to do. */
+  /** As above, as a separate process. */
   public static CommandRun ofClient(LocalCluster cluster, Room quota, String... arguments)
       throws IOException {
     List<String> all = new ArrayList<>(List.of(arguments));
@@ -54,7 +73,7 @@ public record CommandRun(int exitCode, String output) {
   public static CommandRun withSettings(Path file, String... arguments) throws IOException {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.add("--config=" + file);
-    return run(CLIENT, USUAL, all);
+    return runClientHere(all);
   }
 
   /** What tells a command to talk to a cluster as its administrator. */
@@ -66,12 +85,19 @@ public record CommandRun(int exitCode, String output) {
         "--key=" + cluster.clientKey(LocalCluster.ADMIN));
   }
 
-  /** A command of the server's side. */
+  /** A command of the server's side, other than {@code server}. */
   public static CommandRun ofServer(String... arguments) throws IOException {
-    return ofServer(USUAL, arguments);
+    return runHere(
+        screen -> {
+          PrintWriter printer = new PrintWriter(screen, true, UTF_8);
+          int exitCode =
+              new CommandLine(new Main()).setOut(printer).setErr(printer).execute(arguments);
+          printer.flush();
+          return exitCode;
+        });
   }
 
-  /** As above, for a command with much to do. */
+  /** As above, as a separate process. */
   public static CommandRun ofServer(Room quota, String... arguments) throws IOException {
     return run(SERVER, quota, List.of(arguments));
   }
@@ -88,6 +114,41 @@ public record CommandRun(int exitCode, String output) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(connection(cluster));
     return start(CLIENT, quota, all, output);
+  }
+
+  private static CommandRun runClientHere(List<String> arguments) {
+    Path home = Path.of(System.getProperty("user.home", "."));
+    return runHere(
+        screen ->
+            QuorumkeepCli.run(
+                new Terminal(
+                    InputStream.nullInputStream(),
+                    screen,
+                    screen,
+                    false,
+                    false,
+                    System.getenv(),
+                    home,
+                    true),
+                arguments.toArray(String[]::new)));
+  }
+
+  /** The command gets a thread of its own, so that the wait for it has a bound. */
+  private static CommandRun runHere(ToIntFunction<PrintStream> command) {
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    FutureTask<Integer> run =
+        new FutureTask<>(() -> command.applyAsInt(new PrintStream(output, true, UTF_8)));
+    DaemonThreads.create("command", run).start();
+    try {
+      return new CommandRun(run.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS), output.toString(UTF_8));
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IllegalStateException("a command did not complete:\n" + output.toString(UTF_8), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while a command ran", e);
+    } finally {
+      run.cancel(true);
+    }
   }
 
   private static Process start(String main, Room quota, List<String> arguments, Path output)

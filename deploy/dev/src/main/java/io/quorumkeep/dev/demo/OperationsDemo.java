@@ -93,7 +93,11 @@ final class OperationsDemo {
             cluster, "backup", "unlock", from, "--recovery-key", recoveryKey, "--out", unlocked));
     NodeProcess restored = cluster.successor("restored");
     String config = restored.config().toString();
-    succeed(CommandRun.ofServer("restore", "--config", config, "--from", from, "--key", unlocked));
+    // In this process, the log of the restore would appear between the lines of the demo.
+    CommandRun.Room apart = new CommandRun.Room(List.of(), Duration.ofMinutes(1));
+    succeed(
+        CommandRun.ofServer(
+            apart, "restore", "--config", config, "--from", from, "--key", unlocked));
     restored.start();
     LocalCluster.awaitReady(restored);
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, restored.clientAddress())) {
