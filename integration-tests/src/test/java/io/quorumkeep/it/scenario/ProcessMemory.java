@@ -51,7 +51,7 @@ final class ProcessMemory {
     return find(new Search(secrets, 0));
   }
 
-  /** The same for secrets whose bits are all flipped, so that a process can search itself. */
+  /** The same for secrets whose bits are all flipped, so that naming them leaves no copy. */
   List<Copy> findFlipped(List<byte[]> flipped) {
     return find(new Search(flipped, -1));
   }
