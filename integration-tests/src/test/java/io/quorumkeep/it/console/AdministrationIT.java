@@ -17,10 +17,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Searching, key attributes, aliases, credentials and roles in the console. */
 class AdministrationIT {
+  @RegisterExtension static final SharedBrowser CHROMIUM = new SharedBrowser();
+
   private static final String FOUND = "Keys in all namespaces";
 
   @TempDir static Path home;
@@ -41,16 +44,12 @@ class AdministrationIT {
         quorumkeep alias set pay --name Ledger --target iban
         """);
     admin = fixture.console("admin");
-    browser = new Browser(home);
+    browser = CHROMIUM.savingTo(home);
   }
 
   @AfterAll
   static void stop() {
-    try {
-      browser.close();
-    } finally {
-      fixture.close();
-    }
+    fixture.close();
   }
 
   @BeforeEach

@@ -20,10 +20,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The "Needs attention" card, on a node with a real witness. */
 class AttentionIT {
+  @RegisterExtension static final SharedBrowser CHROMIUM = new SharedBrowser();
+
   private static final String CARD = "Needs attention";
   private static final String ALL_PASSED = "All checks passed";
 
@@ -38,8 +41,8 @@ class AttentionIT {
     try (Witness witness = new Witness(deps, log);
         WitnessServer server =
             new WitnessServer(
-                witness, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null);
-        Browser browser = new Browser(home)) {
+                witness, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null)) {
+      Browser browser = CHROMIUM.savingTo(home);
       Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
       SingleNode node =
           SingleNode.standingAt(

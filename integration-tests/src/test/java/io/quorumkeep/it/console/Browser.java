@@ -111,6 +111,19 @@ public final class Browser implements AutoCloseable {
     go("access/check");
   }
 
+  /** Leaves the page, and forgets its errors, because its server has stopped. */
+  void clear() {
+    driver.get("about:blank");
+    look(WIDE, "light");
+    var unused = errors();
+  }
+
+  void saveTo(Path directory) {
+    driver.executeCdpCommand(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", directory.toString()));
+  }
+
   String address() {
     return String.valueOf(driver.getCurrentUrl());
   }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,8 @@ import org.openqa.selenium.Keys;
  * picture of each page there.
  */
 class ConsoleIT {
+  @RegisterExtension static final SharedBrowser CHROMIUM = new SharedBrowser();
+
   private static final String REASON = "Reason, for the record";
 
   @TempDir static Path home;
@@ -37,16 +40,12 @@ class ConsoleIT {
   static void start() throws IOException {
     fixture = new ConsoleFixture(home);
     admin = fixture.consoleWithoutCertificateCheck("admin");
-    browser = new Browser(home);
+    browser = CHROMIUM.savingTo(home);
   }
 
   @AfterAll
   static void stop() {
-    try {
-      browser.close();
-    } finally {
-      fixture.close();
-    }
+    fixture.close();
   }
 
   @BeforeEach

@@ -8,16 +8,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The console shows a key whose version numbers have the gap that a restore leaves. */
 class VersionGapIT {
+  @RegisterExtension static final SharedBrowser CHROMIUM = new SharedBrowser();
+
   @Test
   void givenVersionGap_whenPagedThrough_thenAllVersionsAreShown(@TempDir Path home)
       throws IOException {
     SingleNode node = SingleNode.withVersionGap();
-    try (ConsoleFixture company = new ConsoleFixture(home, node);
-        Browser browser = new Browser(home)) {
+    try (ConsoleFixture company = new ConsoleFixture(home, node)) {
+      Browser browser = CHROMIUM.savingTo(home);
       company.createKey("pay", "card");
       company.run("quorumkeep key suspend pay/card/1");
       node.advance(Duration.ofSeconds(2));
