@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The options of {@code ceremony} and {@code init --host} that ProductionPageIT does not use. */
+@Tag("slow")
 class HostBundlesTest {
   private static final String INIT =
       "init --trust-domain example.org --ceremony ~/keys --host a.example.org@a,b.example.org@b";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Each test can run alone. They share a cluster, in the order that starts the fewest nodes.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class MemberFaultsIT {
   private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(700);
   private static final int REPLACEMENTS = 4;

@@ -21,10 +21,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes find their cluster by the members in their configuration, with default timeouts. */
+@Tag("long")
 class SeedNodesIT {
   private static final String KEY = "namespaces/pay/keys/card";
   private static final String WARNING = "it may form a second cluster";

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The upgrade from feature level 10. Unlike the last release, that build always has a lower level
  * than this one, so a rollback changes what a node announces, and the upgrade ends with a raise.
  */
+@Tag("long")
 class SkippedReleaseIT {
   @Test
   void givenLoadOnLevelTen_whenUpgradedWithARollbackAndAnEmptyDisk_thenTheLevelCanBeRaised(

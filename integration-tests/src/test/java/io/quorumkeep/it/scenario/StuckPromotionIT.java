@@ -10,6 +10,7 @@ import io.quorumkeep.it.fault.PeerNetwork.Partition;
 import io.quorumkeep.it.fault.RaftFiles;
 import io.quorumkeep.it.fault.Tripwire;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * In the release dea80474, no node can lead whose log ends in the middle of a promotion. The next
  * build must get such a cluster back.
  */
+@Tag("long")
 class StuckPromotionIT {
   private static final String RELEASE = "dea80474";
 
