@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.it.scenario.Alone;
+import io.quorumkeep.it.scenario.ReusedJvms;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +25,7 @@ class FloodIT {
     new CommandLine(bench).parseArgs("--warmup", "4", "--seconds", "4");
 
     try (LocalCluster cluster =
-        LocalCluster.create(directory, ClusterOptions.threeNodes()).openHttp().start()) {
+        ReusedJvms.cluster(directory, ClusterOptions.threeNodes()).openHttp().start()) {
       assertThat(bench.run(cluster, Flood.Kind.STREAMS, Flood.Kind.BATCHES, Flood.Kind.HTTP))
           .hasSize(6)
           .allMatch(seen -> seen.lost() == 0);

@@ -18,9 +18,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Callers that retrieve keys repeatedly, and remember what they got. */
 public final class RetrievalLoad implements AutoCloseable {
+  private static final Duration LONG_REST = Duration.ofMillis(500);
+
   private final List<QuorumkeepClient> clients;
   private final List<String> names;
-  private final Duration rest;
+  private volatile Duration rest;
   private final Deque<Release> releases = new ConcurrentLinkedDeque<>();
   private final Queue<Refusal> refusals = new ConcurrentLinkedQueue<>();
   private final BackgroundLoops loops;
@@ -107,6 +109,19 @@ public final class RetrievalLoad implements AutoCloseable {
     int wanted = released() + more;
     Await.until(
         more + " more keys are released", ChaosInvariants.TIMEOUT, () -> released() >= wanted);
+  }
+
+  /**
+   * Has the callers ask only twice a second during something that needs the CPUs, such as a start.
+   */
+  public void throttleDuring(Runnable action) {
+    Duration usual = rest;
+    rest = LONG_REST;
+    try {
+      action.run();
+    } finally {
+      rest = usual;
+    }
   }
 
   private void retrieve(int caller, int turn) {

@@ -26,10 +26,12 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What others do to the topic: how they made it, what they delete from it and write to it. */
+@Tag("kafka")
 class KafkaTopicIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final int MARKER_BYTES = 78;

@@ -7,6 +7,7 @@ import io.quorumkeep.node.audit.export.AuditTrail;
 import io.quorumkeep.node.audit.export.PublisherListener;
 import io.quorumkeep.node.audit.export.PublisherSettings;
 import io.quorumkeep.node.audit.export.SinkException;
+import io.quorumkeep.testing.Seeds;
 import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -34,7 +35,7 @@ final class PublisherThread implements PublisherListener, AutoCloseable {
                 (delay, task) -> {
                   var unused = thread.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
                 },
-                new Random(),
+                new Random(Seeds.first()),
                 PublisherSettings.standard(Long.MAX_VALUE)),
             trail::published,
             this);

@@ -4,37 +4,54 @@ package io.quorumkeep.it.kafka;
 import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.node.audit.export.kafka.KafkaSinkSettings;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
-/** A broker for the tests of one class, each with a topic of its own. */
-final class SharedBroker implements BeforeAllCallback, AfterAllCallback {
+/**
+ * The broker that all classes with the tag {@code kafka} share, each test with a topic of its own.
+ * A class may leave it dead. JUnit closes it after the last class.
+ */
+public final class SharedBroker implements BeforeAllCallback {
+  private static final AtomicInteger TOPICS = new AtomicInteger();
+
   private @Nullable KafkaBroker broker;
-  private int topics;
 
   @Override
-  public void beforeAll(ExtensionContext context) throws IOException {
-    Path target = Files.createDirectories(Path.of("target", "kafka").toAbsolutePath());
-    broker = KafkaBroker.start(Files.createTempDirectory(target, "broker"));
+  public void beforeAll(ExtensionContext context) {
+    broker =
+        context
+            .getRoot()
+            .getStore(Namespace.create(SharedBroker.class))
+            .getOrComputeIfAbsent(KafkaBroker.class, key -> start(), KafkaBroker.class);
+    long pid = broker.pid();
+    if (ProcessHandle.current().children().noneMatch(child -> child.pid() == pid)) {
+      broker.start();
+    }
   }
 
-  @Override
-  public void afterAll(ExtensionContext context) {
-    broker().close();
+  private static KafkaBroker start() {
+    try {
+      Path target = Files.createDirectories(Path.of("target", "kafka").toAbsolutePath());
+      return KafkaBroker.start(Files.createTempDirectory(target, "broker"));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot make a directory for the broker", e);
+    }
   }
 
-  KafkaBroker broker() {
+  public KafkaBroker broker() {
     return Objects.requireNonNull(broker, "the broker runs while the tests of a class do");
   }
 
-  String newTopic() {
-    return "quorumkeep.audit.test" + ++topics;
+  public String newTopic() {
+    return "quorumkeep.audit.test" + TOPICS.incrementAndGet();
   }
 
   KafkaSinkSettings settings(String topic) {

@@ -2,7 +2,6 @@
 package io.quorumkeep.it.referee;
 
 import io.quorumkeep.dev.cluster.ThirdPartyClients;
-import io.quorumkeep.it.scenario.Alone;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * ThirdPartyClients} as parameters. Each test has a workstation of its own, which its {@code
  * BeforeEach} methods get too.
  */
-@Alone
 @Tag("clients")
 @ExtendWith(ClientParameters.class)
 @Target(ElementType.TYPE)

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
-import io.quorumkeep.dev.cluster.Checkout;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.dev.cluster.ShellJob;
 import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import io.quorumkeep.dev.cluster.VerifiedAuditTrail;
+import io.quorumkeep.it.scenario.FastCrypto;
 import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.AuditRecord;
 import java.io.IOException;
@@ -24,16 +24,6 @@ import java.util.List;
 
 /** The three nodes, with their HTTP and KMIP planes, that all tests with real clients share. */
 final class SharedCluster implements AutoCloseable {
-  /**
-   * Clients create RSA keys within their own timeouts. With only the C1 compiler, which other test
-   * clusters use, that takes seven times as long. These flags enable C2 for cryptography alone.
-   */
-  private static final List<String> FAST_RSA =
-      List.of(
-          "-XX:TieredStopAtLevel=4",
-          "-XX:CompilerThreadPriority=0",
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:CompilerDirectivesFile=" + Checkout.root().resolve(".mvn/test-compiler.json"));
 
   private final Path directory;
   private final LocalCluster local;
@@ -46,7 +36,8 @@ final class SharedCluster implements AutoCloseable {
         LocalCluster.create(
             directory.resolve("cluster"),
             ClusterOptions.threeNodes()
-                .withJvmFlags(FAST_RSA)
+                // Clients create RSA keys within their own timeouts.
+                .withJvmFlags(FastCrypto.FLAGS)
                 .withEnvironment("QUORUMKEEP_KMIP_OPAQUE_ENCRYPTION", "true"));
     local.openHttp().openKmip(0).start();
     client = local.client(LocalCluster.ADMIN, Duration.ofSeconds(60));

@@ -9,6 +9,7 @@ import io.quorumkeep.dev.cluster.ShellJob;
 import io.quorumkeep.dev.cluster.ThirdPartyClients;
 import io.quorumkeep.it.referee.TransitComparison.Mismatch;
 import io.quorumkeep.raft.local.Ports;
+import io.quorumkeep.testing.Seeds;
 import io.quorumkeep.tls.Pem;
 import io.quorumkeep.tls.TrustManagers;
 import java.io.IOException;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.Test;
 @RealClients
 @Tag("long")
 class VaultDifferentialIT {
-  private static final long FIRST_SEED = Long.getLong("quorumkeep.seed", 1);
+  private static final long FIRST_SEED = Seeds.first();
   private static final int SEEDS = Integer.getInteger("quorumkeep.seeds", 30);
   private static final int STEPS = 50;
   private static final String MOUNT = "transit-referee";

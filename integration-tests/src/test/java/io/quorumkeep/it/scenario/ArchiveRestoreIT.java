@@ -35,7 +35,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -59,9 +58,7 @@ class ArchiveRestoreIT {
     this.directory = directory;
     this.archive = directory.resolve("archive");
     this.cluster =
-        LocalCluster.create(
-                directory.resolve("site"), new ClusterOptions(1, null, List.of(), Map.of()))
-            .openHttp();
+        ReusedJvms.cluster(directory.resolve("site"), ClusterOptions.oneNode()).openHttp();
     this.node = cluster.nodes().get(0);
     this.client = cluster.start().client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
   }
@@ -92,7 +89,7 @@ class ArchiveRestoreIT {
       client.admin().createKey(CommonRequests.createKey(KEYS + "card"));
       ciphertext = client.encrypt(KEYS + "card", PLAINTEXT, new byte[0]);
     }
-    node.kill();
+    Crash.ofAll(cluster);
     Path trail = Files.copy(node.data().resolve("audit.ndjson"), directory.resolve("trail.ndjson"));
     node.loseDisk();
     Files.writeString(directory.resolve("site/passphrase"), "the passphrase of the new site");
@@ -189,10 +186,9 @@ class ArchiveRestoreIT {
         .until(() -> Files.exists(node.data().resolve("store")));
     restore.destroyForcibly().onExit().join();
 
-    node.start();
-
-    assertThat(node.awaitExit(ChaosInvariants.TIMEOUT)).isNotZero();
-    assertThat(node.lastOutput()).contains("interrupted");
+    CommandRun server = CommandRun.ofServer(ROOM, "server", "--config=" + node.config());
+    assertThat(server.exitCode()).isNotZero();
+    assertThat(server.output()).contains("interrupted");
   }
 
   private int upsert() throws Exception {
@@ -248,7 +244,7 @@ class ArchiveRestoreIT {
   }
 
   private CommandRun restore(NodeProcess into, String... flags) throws IOException {
-    return CommandRun.ofServer(ROOM, restoreCommand(into, flags));
+    return CommandRun.ofServer(restoreCommand(into, flags));
   }
 
   private String[] restoreCommand(NodeProcess into, String... flags) {

@@ -18,8 +18,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,9 +27,7 @@ class AuditFileIT {
   @Test
   void givenFileThatOthersEmptyAndReplace_whenPublishing_thenItRecoversAndSaysWhenItCannot(
       @TempDir Path directory) throws IOException {
-    try (LocalCluster cluster =
-            LocalCluster.create(directory, new ClusterOptions(1, null, List.of(), Map.of()))
-                .start();
+    try (LocalCluster cluster = ReusedJvms.cluster(directory, ClusterOptions.oneNode()).start();
         QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
       NodeProcess node = cluster.leader();
       Path file = node.data().resolve("audit.ndjson");

@@ -53,7 +53,7 @@ class BackupIT {
     Path backup = directory.resolve("backup");
     Path unlocked = directory.resolve("unlocked");
     ClusterOptions options = ClusterOptions.threeNodes();
-    try (LocalCluster cluster = LocalCluster.create(directory.resolve("it"), options).start()) {
+    try (LocalCluster cluster = ReusedJvms.cluster(directory.resolve("it"), options).start()) {
       String recoveryKey = cluster.recoveryKey().toString();
       String card;
       String later;
@@ -83,7 +83,7 @@ class BackupIT {
         later = materialOf(client, LATER);
         trail = ChaosInvariants.verifiedTrail(client);
       }
-      cluster.nodes().forEach(NodeProcess::kill);
+      Crash.ofAll(cluster);
       CommandRun verified =
           CommandRun.ofClient(
               cluster, "backup", "verify", backup.toString(), "--recovery-key", recoveryKey);

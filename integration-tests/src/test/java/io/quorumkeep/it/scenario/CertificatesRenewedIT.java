@@ -50,7 +50,7 @@ class CertificatesRenewedIT {
       throws Exception {
     ClusterOptions options =
         ClusterOptions.threeNodes().withEnvironment("QUORUMKEEP_LIMITS_MAX_CONNECTION_AGE", "10s");
-    try (LocalCluster cluster = LocalCluster.create(directory.resolve("cluster"), options).start();
+    try (LocalCluster cluster = ReusedJvms.cluster(directory.resolve("cluster"), options).start();
         QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN);
         QuorumkeepClient other = cluster.client(LocalCluster.ADMIN)) {
       Path pki = Objects.requireNonNull(cluster.clientCa().getParent());

@@ -75,7 +75,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -121,10 +120,7 @@ class ClientIT {
   static void start() throws Exception {
     issuer = new ECKeyGenerator(Curve.P_256).keyID("one").generate();
     Path keys = Files.writeString(directory.resolve("jwks.json"), new JWKSet(issuer).toString());
-    cluster =
-        LocalCluster.create(
-                directory.resolve("cluster"), new ClusterOptions(1, null, List.of(), Map.of()))
-            .openHttp();
+    cluster = ReusedJvms.cluster(directory.resolve("cluster"), ClusterOptions.oneNode()).openHttp();
     node = cluster.nodes().get(0);
     Files.writeString(
         node.config(), ISSUER.replace("KEYS", keys.toString()), StandardOpenOption.APPEND);

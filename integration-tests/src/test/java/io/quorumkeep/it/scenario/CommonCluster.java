@@ -37,7 +37,7 @@ final class CommonCluster implements ParameterResolver {
       try {
         Path directory = Files.createTempDirectory("quorumkeep-common-");
         return new Running(
-            directory, LocalCluster.create(directory, ClusterOptions.threeNodes()).start());
+            directory, ReusedJvms.cluster(directory, ClusterOptions.threeNodes()).start());
       } catch (IOException e) {
         throw new UncheckedIOException("cannot make a directory for the cluster", e);
       }

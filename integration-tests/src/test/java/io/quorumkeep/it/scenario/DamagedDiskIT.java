@@ -76,7 +76,7 @@ class DamagedDiskIT {
         key, UnsealKey.generate(2, 3, RootOfTrust.tools(new SystemEntropy()), share -> {}).text());
     ClusterOptions options =
         ClusterOptions.threeNodes().withEnvironment("QUORUMKEEP_STORE_MAX_HEALS_PER_DAY", "100");
-    cluster = LocalCluster.create(directory.resolve("cluster"), FaultyDisk.under(options));
+    cluster = ReusedJvms.cluster(directory.resolve("cluster"), FaultyDisk.under(options));
     for (NodeProcess node : cluster.nodes()) {
       replace(node.config(), "passphraseFile: ../passphrase", "unsealKey: " + key);
     }

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What operators learn from a cluster that works, and from one that has lost its quorum. */
-@Alone
 class DiagnosisIT {
   private static final String PASSPHRASE = "for trying the cluster out only";
 
@@ -34,7 +33,7 @@ class DiagnosisIT {
   @Test
   void givenCluster_whenNodesStop_thenDoctorAndStatusSayWhatIsWrong() throws Exception {
     try (LocalCluster cluster =
-        LocalCluster.create(directory.resolve("cluster"), ClusterOptions.threeNodes()).start()) {
+        ReusedJvms.cluster(directory.resolve("cluster"), ClusterOptions.threeNodes()).start()) {
       NodeProcess first = cluster.nodes().get(0);
       Path config = first.data().resolveSibling("node.yaml");
 
@@ -67,7 +66,7 @@ class DiagnosisIT {
       assertThat(sick.exitCode()).isEqualTo(1);
       survivorKnowsSinceWhenTheOthersAreMissing(cluster, first);
 
-      first.kill();
+      Crash.ofAll(cluster);
       CommandRun stopped = CommandRun.ofServer("doctor", "--config", config.toString());
       assertThat(stopped.output())
           .containsPattern("notice +node +it is not running")

@@ -5,19 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepClient;
+import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.raft.HaltPolicy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-@OnCommonCluster
+@Alone
 class DiskFullIT {
   private static final String KEY = "namespaces/full-disk/keys/card";
 
@@ -28,8 +31,9 @@ class DiskFullIT {
 
   @Test
   void givenLoad_whenNodesCannotWrite_thenEachStopsAtOnceAndNothingAcknowledgedIsLost(
-      LocalCluster cluster) {
-    try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
+      @TempDir Path directory) {
+    try (LocalCluster cluster = ReusedJvms.cluster(directory, ClusterOptions.threeNodes()).start();
+        QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
       QuorumkeepClient patient = admin.withDeadline(ChaosInvariants.TIMEOUT);
       patient.admin().createKey(CommonRequests.createKey(KEY));
       List<RetrievalLoad.Release> releases;
@@ -63,7 +67,8 @@ class DiskFullIT {
     assertThat(Duration.ofMillis(millis)).isLessThan(Duration.ofSeconds(1));
     traffic.awaitMore(100);
     node.start();
-    LocalCluster.awaitReady(node);
+    traffic.throttleDuring(() -> LocalCluster.awaitReady(node));
+    traffic.awaitMore(100);
     assertThat(cluster.nodes()).allMatch(NodeProcess::isAlive);
   }
 

@@ -6,18 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepClient;
-import io.quorumkeep.client.audit.AuditChainVerifier;
-import io.quorumkeep.client.audit.AuditTopic;
 import io.quorumkeep.client.audit.ChainSummary;
-import io.quorumkeep.client.audit.JsonAuditRecords;
-import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommonRequests;
-import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.it.fault.StoreRows;
+import io.quorumkeep.it.kafka.SharedBroker;
 import io.quorumkeep.node.state.digest.RowDigest;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.Table;
@@ -35,20 +31,24 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Undoes a suspension, a compromise and a grant's revocation in one node's store. The row digest is
  * recomputed, so that only the comparison with peers can tell.
  */
+@Tag("kafka")
 class DivergedReplicaIT {
+  @RegisterExtension static final SharedBroker KAFKA = new SharedBroker();
+
   private static final String APP = "app";
   private static final String SUSPENDED = "namespaces/pay/keys/suspended";
   private static final String COMPROMISED = "namespaces/pay/keys/compromised";
@@ -58,17 +58,15 @@ class DivergedReplicaIT {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
   @TempDir static Path directory;
-  private static KafkaBroker broker;
+  private static VerifiedTopic auditTopic;
   private static LocalCluster cluster;
   private static QuorumkeepClient admin;
   private static StoreRows oldRows;
 
   @BeforeAll
   static void start() {
-    broker = KafkaBroker.start(directory.resolve("kafka"));
-    broker.createTopic(AuditTopic.DEFAULT_NAME);
-    ClusterOptions options = ClusterOptions.threeNodes().withKafka(broker.bootstrapServers());
-    cluster = LocalCluster.create(directory.resolve("cluster"), options);
+    auditTopic = VerifiedTopic.create(KAFKA.broker(), KAFKA.newTopic());
+    cluster = ReusedJvms.cluster(directory.resolve("cluster"), auditTopic.threeNodes());
     cluster.addClient(APP);
     admin = cluster.start().client(LocalCluster.ADMIN, TIMEOUT);
     admin.admin().createKey(CommonRequests.createKey(USABLE));
@@ -94,7 +92,6 @@ class DivergedReplicaIT {
 
   @AfterAll
   static void stop() {
-    broker.close();
     cluster.close();
     admin.close();
   }
@@ -153,11 +150,7 @@ class DivergedReplicaIT {
     assertThat(cluster.node("node-2").data().resolve("heal-history")).doesNotExist();
 
     long last = ChaosInvariants.verifiedTrail(admin).lastKey();
-    ChainSummary topic =
-        await()
-            .atMost(TIMEOUT)
-            .pollInterval(SECOND)
-            .until(DivergedReplicaIT::readTopic, read -> read.lastSequence() >= last);
+    ChainSummary topic = auditTopic.awaitRecord(last);
     NavigableMap<Long, AuditRecord> trail = ChaosInvariants.verifiedTrail(admin);
     AuditRecord end = Objects.requireNonNull(trail.get(topic.lastSequence()));
     assertThat(topic.records()).isEqualTo(topic.lastSequence());
@@ -218,17 +211,5 @@ class DivergedReplicaIT {
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, node.clientAddress())) {
       client.withDeadline(TIMEOUT).retrieve(USABLE).close();
     }
-  }
-
-  private static ChainSummary readTopic() {
-    AuditChainVerifier verifier = new AuditChainVerifier();
-    JsonAuditRecords records = new JsonAuditRecords();
-    new AuditTopic(AuditTopic.DEFAULT_NAME, Map.of("bootstrap.servers", broker.bootstrapServers()))
-        .read(
-            value -> {
-              assertThat(verifier.accept(records.read(value))).isEmpty();
-              return true;
-            });
-    return verifier.summary();
   }
 }

@@ -59,7 +59,7 @@ class EnvelopeRevocationIT {
 
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
-    cluster = LocalCluster.create(directory, ClusterOptions.threeNodes());
+    cluster = ReusedJvms.cluster(directory, ClusterOptions.threeNodes());
     for (NodeProcess node : cluster.nodes()) {
       network.attach(node);
     }

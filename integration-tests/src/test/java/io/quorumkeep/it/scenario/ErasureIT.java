@@ -69,7 +69,7 @@ class ErasureIT {
     Path evidence = directory.resolve("evidence");
     ClusterOptions options =
         ClusterOptions.threeNodes().withEnvironment("QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", "200");
-    try (LocalCluster cluster = LocalCluster.create(directory.resolve("cluster"), options).start();
+    try (LocalCluster cluster = ReusedJvms.cluster(directory.resolve("cluster"), options).start();
         QuorumkeepClient client = cluster.client(LocalCluster.ADMIN)) {
       QuorumkeepClient patient = client.withDeadline(ChaosInvariants.TIMEOUT);
       QuorumkeepAdmin admin = patient.admin();

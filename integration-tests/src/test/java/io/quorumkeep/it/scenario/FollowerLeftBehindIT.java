@@ -51,7 +51,7 @@ class FollowerLeftBehindIT {
         ClusterOptions.threeNodes()
             .withEnvironment("QUORUMKEEP_RAFT_SNAPSHOT_THRESHOLD", Integer.toString(SNAPSHOT_EVERY))
             .withEnvironment("QUORUMKEEP_RAFT_SEGMENT_SIZE_BYTES", "1048576");
-    cluster = LocalCluster.create(directory, options).start();
+    cluster = ReusedJvms.cluster(directory, options).start();
     try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
       admin.admin().createKey(CommonRequests.createKey(KEY));
     }

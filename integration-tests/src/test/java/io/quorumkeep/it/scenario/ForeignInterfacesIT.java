@@ -37,7 +37,6 @@ import java.security.SignatureException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
@@ -75,9 +74,8 @@ class ForeignInterfacesIT {
 
   @BeforeAll
   static void start() throws GeneralSecurityException {
-    // SLH-DSA computes long enough for the second compiler.
-    ClusterOptions oneNode = new ClusterOptions(1, null, ClusterOptions.FULL_SPEED, Map.of());
-    cluster = LocalCluster.create(directory, oneNode);
+    cluster =
+        LocalCluster.create(directory, ClusterOptions.oneNode().withJvmFlags(FastCrypto.FLAGS));
     cluster.start();
     client = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
     create("card", KeyAlgorithm.KEY_ALGORITHM_AES_256);

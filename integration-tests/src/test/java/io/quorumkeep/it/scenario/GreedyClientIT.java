@@ -48,7 +48,7 @@ class GreedyClientIT {
             .withEnvironment("QUORUMKEEP_AUDIT_FILE_PATH", "later/audit.ndjson")
             .withEnvironment(
                 "QUORUMKEEP_AUDIT_OUTBOX_MAX_RECORDS", Integer.toString(OUTBOX_RECORDS));
-    try (LocalCluster cluster = LocalCluster.create(directory, options).start();
+    try (LocalCluster cluster = ReusedJvms.cluster(directory, options).start();
         QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
       QuorumkeepClient patient = admin.withDeadline(ChaosInvariants.TIMEOUT);
       patient.admin().createKey(CommonRequests.createKey(KEY));

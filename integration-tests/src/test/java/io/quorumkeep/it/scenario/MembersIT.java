@@ -25,7 +25,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,8 +43,8 @@ class MembersIT {
 
   @Test
   void givenClientsAtWork_whenMembersComeAndGo_thenNoRequestFails(@TempDir Path directory) {
-    ClusterOptions one = new ClusterOptions(1, null, List.of(), Map.of());
-    try (LocalCluster cluster = LocalCluster.create(directory, one).start();
+    ClusterOptions one = ClusterOptions.oneNode();
+    try (LocalCluster cluster = ReusedJvms.cluster(directory, one).start();
         QuorumkeepClient admin = knowingAll(cluster, one)) {
       MembershipDriver drill = new MembershipDriver(cluster, admin.admin());
       admin.admin().createKey(CommonRequests.createKey(KEY));

@@ -14,6 +14,7 @@ import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.testing.Seeds;
 import io.quorumkeep.v1.ClusterServiceGrpc;
 import io.quorumkeep.v1.LiftSealRequest;
 import io.quorumkeep.v1.SealRequest;
@@ -35,6 +36,8 @@ class MemoryIT {
    * last request of a connection, and the GC may move an array that is in use.
    */
   private static final int LEFT_AT_MOST = 6;
+
+  private static final Random RANDOM = new Random(Seeds.first());
 
   private static LocalCluster cluster;
 
@@ -121,7 +124,7 @@ class MemoryIT {
   private static void useInTheCluster(QuorumkeepClient client, String name, List<byte[]> secrets) {
     byte[] context = {};
     byte[] plaintext = new byte[64];
-    new Random().nextBytes(plaintext);
+    RANDOM.nextBytes(plaintext);
     secrets.add(client.decrypt(client.encrypt(name, plaintext, context), context));
     try (DataKey key = client.generateDataKey(name)) {
       secrets.add(key.plaintext().clone());

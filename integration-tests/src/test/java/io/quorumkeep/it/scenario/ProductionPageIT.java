@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.dev.cluster.CommandRun;
-import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.kafka.SharedBroker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +14,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands for machines in docs/operations/production.md, on loopback hosts. */
+@Tag("kafka")
 class ProductionPageIT {
+  @RegisterExtension static final SharedBroker KAFKA = new SharedBroker();
+
   private static final Path PAGE =
       Path.of(System.getProperty("basedir", "."), "../docs/operations/production.md");
   private static final Pattern BLOCK = Pattern.compile("(?s)```(sh|yaml)\\n(.*?)```");
@@ -33,8 +38,7 @@ class ProductionPageIT {
   @Test
   void givenThreeHosts_whenThePageIsFollowed_thenTheCheckIsCleanUntilASafeguardIsTakenAway()
       throws Exception {
-    try (KafkaBroker broker = KafkaBroker.start(directory.resolve("kafka"));
-        TestHosts hosts = new TestHosts(directory, broker.bootstrapServers())) {
+    try (TestHosts hosts = new TestHosts(directory, KAFKA.broker().bootstrapServers())) {
       List<MatchResult> blocks = blocks("## On machines");
       assertThat(
               blocks.stream()
@@ -53,6 +57,7 @@ class ProductionPageIT {
       succeed(hosts, "quorumkeep key create pay/card");
       await()
           .atMost(ChaosInvariants.TIMEOUT)
+          .pollInterval(Duration.ofSeconds(1))
           .untilAsserted(
               () ->
                   assertThat(hosts.run("quorumkeep cluster check").output())
@@ -68,6 +73,7 @@ class ProductionPageIT {
     assertThat(hosts.etc("node-1").resolve("peer.pem")).content().isNotEqualTo(before);
     await()
         .atMost(ChaosInvariants.TIMEOUT)
+        .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(
             () ->
                 assertThat(hosts.run("quorumkeep cluster status").output())
@@ -97,6 +103,7 @@ class ProductionPageIT {
     String[] output = {""};
     await()
         .atMost(ChaosInvariants.TIMEOUT)
+        .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(3))
         .untilAsserted(() -> output[0] = outputOf(command, hosts.run(command)));
     return output[0];

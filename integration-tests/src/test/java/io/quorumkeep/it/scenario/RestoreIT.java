@@ -9,19 +9,15 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.util.JsonFormat;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
-import io.quorumkeep.client.audit.AuditChainVerifier;
-import io.quorumkeep.client.audit.AuditTopic;
-import io.quorumkeep.client.audit.ChainSummary;
-import io.quorumkeep.client.audit.JsonAuditRecords;
 import io.quorumkeep.client.cli.InProcessCli;
 import io.quorumkeep.client.console.ConsoleServer;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommandRun;
 import io.quorumkeep.dev.cluster.CommonRequests;
-import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.kafka.SharedBroker;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateCredentialRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
@@ -51,11 +47,16 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with Kafka and a witness is backed up, forbids many things, and loses its disk. */
+@Tag("kafka")
 class RestoreIT {
+  @RegisterExtension static final SharedBroker KAFKA = new SharedBroker();
+
   private static final String KEYS = "namespaces/pay/keys/";
   private static final String ADMIN = LocalCluster.ADMIN;
   private static final String OLD_TOPIC = "audit.local";
@@ -63,7 +64,6 @@ class RestoreIT {
   private static final byte[] NO_CONTEXT = new byte[0];
 
   @TempDir static Path directory;
-  private static KafkaBroker broker;
   private static LocalWitness witness;
   private static LocalCluster cluster;
   private static HttpClient https;
@@ -81,11 +81,8 @@ class RestoreIT {
 
   @BeforeAll
   static void loseCluster() throws Exception {
-    broker = KafkaBroker.start(directory.resolve("kafka"));
     witness = new LocalWitness(directory);
-    cluster =
-        LocalCluster.create(
-            directory.resolve("cluster"), new ClusterOptions(1, null, List.of(), Map.of()));
+    cluster = ReusedJvms.cluster(directory.resolve("cluster"), ClusterOptions.oneNode());
     List.of("app", "fired", "second").forEach(cluster::addClient);
     https = httpsClient();
     node = configured(cluster.node("node-1"), OLD_TOPIC);
@@ -97,10 +94,8 @@ class RestoreIT {
       assertAllIsForbidden();
       witnessed = witness.cosign(admin).sequence();
     }
-    await()
-        .atMost(ChaosInvariants.TIMEOUT)
-        .until(() -> topic(OLD_TOPIC).lastSequence() >= witnessed);
-    node.kill();
+    topic(OLD_TOPIC).awaitRecord(witnessed);
+    node.stop();
     node.loseDisk();
     run("backup unlock ~/backup --out ~/unlocked --recovery-key " + cluster.recoveryKey());
   }
@@ -149,7 +144,7 @@ class RestoreIT {
 
   @AfterAll
   static void stop() throws Exception {
-    for (AutoCloseable part : Arrays.asList(cluster, witness, broker)) {
+    for (AutoCloseable part : Arrays.asList(cluster, witness)) {
       if (part != null) {
         part.close();
       }
@@ -180,9 +175,7 @@ class RestoreIT {
     run("key suspend pay/card");
     try (QuorumkeepClient admin = client(ADMIN)) {
       long last = Collections.max(ChaosInvariants.verifiedTrail(admin).keySet());
-      await()
-          .atMost(ChaosInvariants.TIMEOUT)
-          .until(() -> topic("audit.restored").lastSequence() >= last);
+      topic("audit.restored").awaitRecord(last);
     }
     node.stop();
 
@@ -291,7 +284,7 @@ class RestoreIT {
   private static void assertLossIsNamed(QuorumkeepClient admin, Instant restoredAt)
       throws Exception {
     Restore shown = shownByConsole(admin);
-    long lost = topic(OLD_TOPIC).lastSequence() - shown.getAuditSequence() + 1;
+    long lost = topic(OLD_TOPIC).read().lastSequence() - shown.getAuditSequence() + 1;
     assertThat(shown.getLossKnown()).isTrue();
     assertThat(shown.getLostRecords()).isEqualTo(lost);
     assertThat(shown.getReplayedRecords()).isEqualTo(lost);
@@ -301,9 +294,7 @@ class RestoreIT {
         requireNonNull(ChaosInvariants.verifiedTrail(admin).get(shown.getAuditSequence()));
     assertThat(record.getOperation()).isEqualTo("RESTORE_BACKUP");
     assertThat(record.getTime().getSeconds()).isGreaterThanOrEqualTo(restoredAt.getEpochSecond());
-    await()
-        .atMost(ChaosInvariants.TIMEOUT)
-        .until(() -> topic("audit.restored").lastSequence() > shown.getAuditSequence());
+    topic("audit.restored").awaitRecord(shown.getAuditSequence() + 1);
 
     assertThat(run("report pci 3.7").replaceAll("\\s+", " "))
         .contains("Lost records: at least " + lost + ".", "restrictions: " + lost + ".");
@@ -323,24 +314,13 @@ class RestoreIT {
   }
 
   private static NodeProcess configured(NodeProcess fresh, String topic) throws IOException {
-    broker.createTopic(topic);
-    witness.configure(
-        fresh,
-        "kafka: {bootstrapServers: \"" + broker.bootstrapServers() + "\", topic: " + topic + "}");
+    witness.configure(fresh, VerifiedTopic.create(KAFKA.broker(), topic).setting());
     fresh.openHttp();
     return fresh;
   }
 
-  private static ChainSummary topic(String name) {
-    AuditChainVerifier verifier = new AuditChainVerifier();
-    JsonAuditRecords records = new JsonAuditRecords();
-    new AuditTopic(name, Map.of("bootstrap.servers", broker.bootstrapServers()))
-        .read(
-            value -> {
-              assertThat(verifier.accept(records.read(value))).isEmpty();
-              return true;
-            });
-    return verifier.summary();
+  private static VerifiedTopic topic(String name) {
+    return new VerifiedTopic(KAFKA.broker(), name);
   }
 
   /** The only restore, as the pages of the console get it. */

@@ -39,7 +39,7 @@ class RollbackIT {
       throws Exception {
     try (LocalWitness witness = new LocalWitness(directory);
         LocalCluster cluster =
-            LocalCluster.create(directory.resolve("cluster"), ClusterOptions.threeNodes())) {
+            ReusedJvms.cluster(directory.resolve("cluster"), ClusterOptions.threeNodes())) {
       for (NodeProcess node : cluster.nodes()) {
         witness.configure(node);
       }
@@ -125,7 +125,7 @@ class RollbackIT {
   }
 
   private static void rolledBack(LocalCluster cluster, List<Path> disks) throws IOException {
-    cluster.nodes().forEach(NodeProcess::kill);
+    cluster.stop();
     for (int i = 0; i < disks.size(); i++) {
       cluster.nodes().get(i).loseDisk();
       Files.move(disks.get(i), cluster.nodes().get(i).data());
@@ -143,7 +143,7 @@ class RollbackIT {
 
   private static void assertRecoversOnHold(
       LocalCluster cluster, LocalWitness witness, Checkpoint old) throws IOException {
-    cluster.nodes().forEach(NodeProcess::kill);
+    Crash.ofAll(cluster);
     NodeProcess recovered = cluster.successor("recovered");
     witness.configure(recovered);
     String from = cluster.node("node-1").data().toString();
@@ -162,5 +162,6 @@ class RollbackIT {
       assertThat(next.origin()).isNotEqualTo(old.origin());
       assertThat(next.firstSequence()).as("the tree goes on").isEqualTo(old.firstSequence());
     }
+    recovered.stop();
   }
 }

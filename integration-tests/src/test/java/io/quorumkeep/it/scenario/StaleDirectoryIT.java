@@ -7,28 +7,34 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
-import io.quorumkeep.client.audit.AuditTopic;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommonRequests;
-import io.quorumkeep.dev.cluster.KafkaBroker;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.fault.FileDamage;
+import io.quorumkeep.it.kafka.SharedBroker;
 import io.quorumkeep.v1.GetKeyRequest;
 import io.quorumkeep.v1.SuspendKeyRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Node 2 is down while nodes 1 and 3 acknowledge a change. Then node 1 freezes, and node 2 starts
  * with an earlier copy of node 3. The copy is newer than all that node 2 remembers.
  */
+@Tag("kafka")
+@Order(Order.DEFAULT + 1) // It leaves the broker dead, so a later class would have to start it.
 class StaleDirectoryIT {
+  @RegisterExtension static final SharedBroker KAFKA = new SharedBroker();
+
   private static final String KEY = "namespaces/pay/keys/card";
 
   @TempDir Path directory;
@@ -36,33 +42,29 @@ class StaleDirectoryIT {
   @Test
   void givenOldDirectory_whenItsVoteWouldDecide_thenNoAcknowledgedChangeIsDestroyed()
       throws Exception {
-    try (KafkaBroker broker = KafkaBroker.start(directory.resolve("kafka"));
-        LocalCluster cluster =
-            LocalCluster.create(directory.resolve("cluster"), ClusterOptions.threeNodes())) {
-      broker.createTopic(AuditTopic.DEFAULT_NAME);
+    VerifiedTopic topic = VerifiedTopic.create(KAFKA.broker(), KAFKA.newTopic());
+    try (LocalCluster cluster =
+        ReusedJvms.cluster(directory.resolve("cluster"), ClusterOptions.threeNodes())) {
       try (LocalWitness witness = new LocalWitness(directory)) {
         for (NodeProcess node : cluster.nodes()) {
-          witness.configure(
-              node, "kafka: {bootstrapServers: \"" + broker.bootstrapServers() + "\"}");
+          witness.configure(node, topic.setting());
         }
         cluster.start();
-        assertTwoWaitForTheThird(cluster, witness, broker);
+        assertTwoWaitForTheThird(cluster, witness, topic);
       }
-      broker.kill();
+      KAFKA.broker().kill();
       assertTheThirdKeepsWhatTwoCouldNotKnow(cluster);
     }
   }
 
   private void assertTwoWaitForTheThird(
-      LocalCluster cluster, LocalWitness witness, KafkaBroker broker) throws IOException {
+      LocalCluster cluster, LocalWitness witness, VerifiedTopic topic) throws IOException {
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
       client.admin().createKey(CommonRequests.createKey(KEY));
       Path copy = stopNode2AndCopyNode3(cluster);
       client.admin().suspendKey(SuspendKeyRequest.newBuilder().setName(KEY).build());
       long sequence = witness.cosign(client).sequence();
-      await()
-          .atMost(ChaosInvariants.TIMEOUT)
-          .until(() -> BrokerKilledIT.topic(broker).lastSequence() >= sequence);
+      topic.awaitRecord(sequence);
 
       startWithoutNode1(cluster, copy);
 
@@ -71,8 +73,7 @@ class StaleDirectoryIT {
             cluster.node(name),
             "no leader is known; this node lacks committed entries: the witness");
       }
-      awaitReadiness(
-          cluster.node("node-3"), AuditTopic.DEFAULT_NAME + " has seen a later audit record");
+      awaitReadiness(cluster.node("node-3"), topic.name() + " has seen a later audit record");
       cluster.node("node-1").resume();
       cluster.awaitReady();
       assertThatThrownBy(() -> client.retrieve(KEY).close())

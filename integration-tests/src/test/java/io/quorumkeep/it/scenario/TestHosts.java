@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Machines with the Debian package, as folders and loopback addresses. The real install script runs
@@ -29,6 +30,10 @@ final class TestHosts implements AutoCloseable {
   private static final Pattern INSTALL =
       Pattern.compile("sudo quorumkeep install production/(\\S+)(.*)");
   private static final Pattern EXEC_START = Pattern.compile("(?m)^ExecStart=/usr/bin/(.*)");
+
+  /** These commands need neither a shell nor variables, so they run in this process. */
+  private static final Pattern PLAIN =
+      Pattern.compile("quorumkeep ((?:apply|cluster|key|offsite) [\\w ./-]+)");
 
   /** A Debian package of a release, to run instead of this build. */
   private static final String PACKAGE = System.getProperty("quorumkeep.package");
@@ -109,6 +114,14 @@ final class TestHosts implements AutoCloseable {
     if (command.startsWith("export ")) {
       environment.put(command.replaceAll("export |=.*", ""), command.replaceFirst(".*=", ""));
       return new CommandRun(0, "");
+    }
+    Matcher plain = PLAIN.matcher(command);
+    if (PACKAGE == null && plain.matches()) {
+      return CommandRun.withSettings(
+          directory.resolve(requireNonNull(environment.get("QUORUMKEEP_CONFIG"))),
+          Stream.of(plain.group(1).split(" +", -1))
+              .map(word -> word.startsWith("production/") ? directory + "/" + word : word)
+              .toArray(String[]::new));
     }
     if (!install.matches()) {
       String onWitness =

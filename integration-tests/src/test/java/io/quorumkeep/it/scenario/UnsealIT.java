@@ -53,7 +53,7 @@ class UnsealIT {
     Path pin = SoftHsm.writePin(directory.resolve("pin"));
     ClusterOptions options =
         ClusterOptions.threeNodes().withEnvironment(SoftHsm.VARIABLE, hsm.settings().toString());
-    try (LocalCluster cluster = LocalCluster.create(directory.resolve("cluster"), options)) {
+    try (LocalCluster cluster = ReusedJvms.cluster(directory.resolve("cluster"), options)) {
       // Each has its own: SoftHSM does not see a token that another process logs in to right now.
       for (NodeProcess node : cluster.nodes()) {
         configure(
@@ -66,12 +66,13 @@ class UnsealIT {
                 pin));
       }
       cluster.start();
-      try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
+      try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
         admin.admin().createKey(CommonRequests.createKey(CARD));
         String before = retrieve(admin);
 
-        restartAll(cluster);
-        cluster.awaitReady();
+        // A login to a token belongs to the process, so this restart needs new processes.
+        cluster.nodes().forEach(NodeProcess::kill);
+        cluster.start();
         assertThat(retrieve(admin)).isEqualTo(before);
 
         seal(admin);
@@ -93,11 +94,11 @@ class UnsealIT {
     Path file = directory.resolve("unseal-key.pem");
     List<ByteString> shares = newUnsealKey(file);
     try (LocalCluster cluster =
-        LocalCluster.create(directory.resolve("cluster"), ClusterOptions.threeNodes())) {
+        ReusedJvms.cluster(directory.resolve("cluster"), ClusterOptions.threeNodes())) {
       PEOPLE.forEach(cluster::addClient);
       configure(cluster, "seal: {unsealKey: " + file + "}");
       cluster.start();
-      try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN)) {
+      try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
         admin.admin().createKey(CommonRequests.createKey(CARD));
         String before = retrieve(admin);
 
@@ -194,8 +195,8 @@ class UnsealIT {
     Files.writeString(file, text.replace(PASSPHRASE, seal));
   }
 
-  private static void restartAll(LocalCluster cluster) {
-    cluster.nodes().forEach(NodeProcess::kill);
+  private static void restartAll(LocalCluster cluster) throws IOException {
+    Crash.ofAll(cluster);
     cluster.nodes().forEach(NodeProcess::start);
   }
 

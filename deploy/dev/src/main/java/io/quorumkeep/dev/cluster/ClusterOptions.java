@@ -33,6 +33,11 @@ public record ClusterOptions(
     return new ClusterOptions(3, null, List.of(), Map.of());
   }
 
+  /** One node that writes its audit records to a file. */
+  public static ClusterOptions oneNode() {
+    return new ClusterOptions(1, null, List.of(), Map.of());
+  }
+
   public ClusterOptions withKafka(String bootstrapServers) {
     return new ClusterOptions(nodes, bootstrapServers, jvmFlags, environment);
   }

@@ -44,10 +44,12 @@ public final class LocalCluster implements AutoCloseable {
 
   private final Path directory;
   private final CertificateDirectory pki;
+  private final NodeLauncher launcher;
   private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
   private final List<NodeProcess> successors = new CopyOnWriteArrayList<>();
 
-  private LocalCluster(Path directory) {
+  private LocalCluster(Path directory, NodeLauncher launcher) {
+    this.launcher = launcher;
     this.directory = directory.toAbsolutePath();
     this.pki =
         new CertificateDirectory(
@@ -56,7 +58,12 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Lays out a cluster in an empty directory; nothing runs yet. */
   public static LocalCluster create(Path directory, ClusterOptions options) {
-    LocalCluster cluster = new LocalCluster(directory);
+    return create(directory, options, ProcessBuilder::start);
+  }
+
+  /** As above, with another way to run the nodes. */
+  public static LocalCluster create(Path directory, ClusterOptions options, NodeLauncher launcher) {
+    LocalCluster cluster = new LocalCluster(directory, launcher);
     try {
       cluster.layOut(options);
     } catch (IOException e) {
@@ -71,7 +78,7 @@ public final class LocalCluster implements AutoCloseable {
     if (!Files.exists(last)) {
       return create(directory, options);
     }
-    LocalCluster cluster = new LocalCluster(directory);
+    LocalCluster cluster = new LocalCluster(directory, ProcessBuilder::start);
     for (int i = 1; i <= options.nodes(); i++) {
       Path home = cluster.directory.resolve("node-" + i);
       NodeConfig config = ConfigReader.read(home.resolve(CONFIGURATION), Map.of());
@@ -85,17 +92,20 @@ public final class LocalCluster implements AutoCloseable {
     nodes.add(process(home, clientPort, operationsPort, options));
   }
 
-  private static NodeProcess process(
+  private NodeProcess process(
       Path home, int clientPort, int operationsPort, ClusterOptions options) {
-    return new NodeProcess(
-        new NodeProcess.Plan(
-            home.getFileName().toString(),
-            home,
-            home.resolve(CONFIGURATION),
-            clientPort,
-            operationsPort,
-            options.jvmFlags(),
-            options.environment()));
+    NodeProcess node =
+        new NodeProcess(
+            new NodeProcess.Plan(
+                home.getFileName().toString(),
+                home,
+                home.resolve(CONFIGURATION),
+                clientPort,
+                operationsPort,
+                options.jvmFlags(),
+                options.environment()));
+    node.setLauncher(launcher);
+    return node;
   }
 
   /**
@@ -319,6 +329,7 @@ public final class LocalCluster implements AutoCloseable {
 
   @Override
   public void close() {
+    launcher.release();
     Stream.concat(nodes.stream(), successors.stream())
         .filter(NodeProcess::isAlive)
         .forEach(NodeProcess::kill);

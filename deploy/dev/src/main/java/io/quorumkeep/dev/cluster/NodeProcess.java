@@ -82,6 +82,7 @@ public final class NodeProcess {
   private final Map<String, String> environment;
   private String classPath = CdsArchive.classPath();
   private volatile @Nullable Process process;
+  private NodeLauncher launcher = ProcessBuilder::start;
 
   /**
    * Where a node stands.
@@ -110,6 +111,10 @@ public final class NodeProcess {
   /** Sets an environment variable from the next start on. */
   public void setVariable(String name, String value) {
     environment.put(name, value);
+  }
+
+  void setLauncher(NodeLauncher launcher) {
+    this.launcher = launcher;
   }
 
   public String name() {
@@ -271,7 +276,7 @@ public final class NodeProcess {
     builder.environment().putAll(USUAL_ENVIRONMENT);
     builder.environment().putAll(environment);
     try {
-      Process started = builder.start();
+      Process started = launcher.start(builder);
       process = started;
       RUNNING.add(started);
       var unused = started.onExit().thenAccept(RUNNING::remove);
