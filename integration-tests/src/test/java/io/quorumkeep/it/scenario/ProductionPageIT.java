@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.dev.cluster.CommandRun;
-import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.kafka.SharedBroker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +27,9 @@ class ProductionPageIT {
       Path.of(System.getProperty("basedir", "."), "../docs/operations/production.md");
   private static final Pattern BLOCK = Pattern.compile("(?s)```(sh|yaml)\\n(.*?)```");
   private static final int MAX_COMMANDS = 12;
+
+  /** Nodes ask their witness once a minute, and a cold witness may answer too late at first. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   /** The page tells people to wait before these, or to repeat them. */
   private static final Pattern WAITS =
@@ -56,8 +58,8 @@ class ProductionPageIT {
       hosts.stop("quorumkeep-witness");
       succeed(hosts, "quorumkeep key create pay/card");
       await()
-          .atMost(ChaosInvariants.TIMEOUT)
-          .pollInterval(Duration.ofSeconds(1))
+          .atMost(TIMEOUT)
+          .pollInterval(Duration.ofSeconds(3))
           .untilAsserted(
               () ->
                   assertThat(hosts.run("quorumkeep cluster check").output())
@@ -72,8 +74,8 @@ class ProductionPageIT {
 
     assertThat(hosts.etc("node-1").resolve("peer.pem")).content().isNotEqualTo(before);
     await()
-        .atMost(ChaosInvariants.TIMEOUT)
-        .pollInterval(Duration.ofSeconds(1))
+        .atMost(TIMEOUT)
+        .pollInterval(Duration.ofSeconds(3))
         .untilAsserted(
             () ->
                 assertThat(hosts.run("quorumkeep cluster status").output())
@@ -102,7 +104,7 @@ class ProductionPageIT {
     }
     String[] output = {""};
     await()
-        .atMost(ChaosInvariants.TIMEOUT)
+        .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(3))
         .untilAsserted(() -> output[0] = outputOf(command, hosts.run(command)));
