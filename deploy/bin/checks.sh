@@ -89,13 +89,13 @@ check_scenario() { run_scenarios ".*\.$1"; }
 # The scenarios of a group run in one JVM, and share its broker, browser and cluster. A tag chooses the group,
 # or else the name does. "other" has all that remain, so a new scenario cannot be left out.
 check_scenarios() { # GROUP
-  local ordinary='!(clients | long | alone)' by_name='!(clients | long | alone | kafka | common-cluster)'
+  local by_name='!(clients | long | alone | kafka)'
   local console='.*\.console\..*IT' releases='.*\.(ReleasedSamples|TwoBuilds)IT'
   local recovery='.*\.(ArchiveRestore|Backup|DamagedDisk|Erasure|Rollback|Unseal)IT' first_tier='.*\.LeaderKilledIT'
   case ${1:-} in
     long) run_scenarios '.*IT' --include-tag 'long & !clients' ;;
     alone) run_scenarios '.*IT' --include-tag 'alone & !(clients | long)' ;;
-    kafka | common-cluster) run_scenarios '.*IT' --include-tag "$1 & $ordinary" ;;
+    kafka) run_scenarios '.*IT' --include-tag 'kafka & !(clients | long | alone)' ;;
     console | releases | recovery) run_scenarios "${!1}" --include-tag "$by_name" ;;
     other) run_scenarios '.*IT' --include-tag "$by_name" --exclude-classname "$console|$releases|$recovery|$first_tier" ;;
     *) die "there is no group of scenarios called \"${1:-}\"" ;;

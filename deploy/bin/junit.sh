@@ -35,7 +35,8 @@ run_unit_tests() { # MODULE JUNIT-ARGUMENT …
 }
 
 run_scenarios() { # CLASS-PATTERN JUNIT-ARGUMENT …
-  run_junit integration-tests --scan-classpath target/test-classes --include-classname "$@"
+  run_junit integration-tests --scan-classpath target/test-classes --include-classname "$@" \
+    --config "junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer\$OrderAnnotation"
 }
 
 # Prints the source file of a test class, whose name may begin with any part of its package.

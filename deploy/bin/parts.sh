@@ -18,7 +18,7 @@ plan_part() { # PART
     interop) plan_jobs interop cluster clients ;;
     faults) plan_jobs faults cluster "scenarios "{kafka,recovery} ;;
     operations)
-      plan_jobs operations cluster "scenarios "{other,console,common-cluster}
+      plan_jobs operations cluster "scenarios "{other,console}
       plan_jobs operations alone "scenarios alone"
       ;;
     packaging)
