@@ -61,9 +61,6 @@ public final class EmbeddedNode implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long POLL_MILLIS = 10;
 
-  /** The passphrase is random, so stretching it would only cost time. */
-  private static final Argon2Cost LOWEST_COST = new Argon2Cost(8, 1, 1);
-
   private static final Map<String, String> SETTINGS =
       Map.of(
           "QUORUMKEEP_RAFT_SEGMENT_SIZE_BYTES", "1048576",
@@ -117,7 +114,7 @@ public final class EmbeddedNode implements AutoCloseable {
                   new HealJournal(data),
                   new Quarantine(data),
                   new ClockTime(clock),
-                  LOWEST_COST,
+                  Argon2Cost.LOWEST,
                   /* embedded= */ true));
       await("the node is not ready", () -> whyNotReady(started));
       node = started;

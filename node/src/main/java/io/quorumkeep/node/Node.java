@@ -253,7 +253,9 @@ public final class Node implements AutoCloseable {
             context.quarantine()::delete);
     ReplicaSettings settings = settings(config, raft, disk, retention(config.audit(), stream));
     Replica started = resources.add(Replica.start(ports, settings, listeners));
-    resources.add(BackgroundSelfTest.start(algorithms));
+    if (!Boolean.getBoolean(BackgroundSelfTest.ON_DEMAND)) {
+      resources.add(BackgroundSelfTest.start(algorithms));
+    }
     monitorKms(config, root, keyring, started);
     return started;
   }

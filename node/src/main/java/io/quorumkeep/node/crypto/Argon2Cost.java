@@ -14,6 +14,9 @@ public record Argon2Cost(int memoryKib, int iterations, int lanes) {
   /** The second recommendation of RFC 9106, section 4: 64 MiB, 3 passes, 4 lanes. */
   public static final Argon2Cost RECOMMENDED = new Argon2Cost(64 * 1024, 3, 4);
 
+  /** For a passphrase that stretching cannot protect, because it is random or public. */
+  public static final Argon2Cost LOWEST = new Argon2Cost(8, 1, 1);
+
   private static final int MAX_MEMORY_KIB = 1024 * 1024;
   private static final int MAX_ITERATIONS = 64;
   private static final int MAX_LANES = 16;

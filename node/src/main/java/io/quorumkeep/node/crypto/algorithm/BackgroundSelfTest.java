@@ -13,6 +13,9 @@ import org.slf4j.LoggerFactory;
  * to wait for it: what is used earlier, or slow, is tried when it is used.
  */
 public final class BackgroundSelfTest implements AutoCloseable {
+  /** The system property of a short-lived node, which tries only the algorithms that it uses. */
+  public static final String ON_DEMAND = "quorumkeep.selfTest.onDemand";
+
   private static final Logger LOG = LoggerFactory.getLogger(BackgroundSelfTest.class);
   private static final int REST = 9;
   private static final long FIRST_REST_NANOS = TimeUnit.SECONDS.toNanos(2);

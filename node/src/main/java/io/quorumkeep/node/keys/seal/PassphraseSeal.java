@@ -9,7 +9,9 @@ import io.quorumkeep.node.crypto.PassphraseKdf;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.UnwrapException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * off the heap, and never stored. {@code docs/internals/formats.md} has the bytes.
  */
 public final class PassphraseSeal implements Seal {
+  /** The passphrase of local clusters. Everybody knows it, so it alone is not stretched. */
+  public static final String PUBLIC_PASSPHRASE = "for trying the cluster out only";
+
   private static final int MAGIC = 0x514b5053; // "QKPS"
   private static final byte FORMAT = 1;
   private static final int SALT_BYTES = 16;
@@ -62,8 +67,11 @@ public final class PassphraseSeal implements Seal {
   }
 
   private Root ready() {
-    return root == null || !root.cost().equals(cost)
-        ? derive(header(cost, entropy.bytes(SALT_BYTES)), cost)
+    byte[] known = PUBLIC_PASSPHRASE.getBytes(StandardCharsets.US_ASCII);
+    Argon2Cost wanted =
+        passphrase.lend(phrase -> MessageDigest.isEqual(known, phrase) ? Argon2Cost.LOWEST : cost);
+    return root == null || !root.cost().equals(wanted)
+        ? derive(header(wanted, entropy.bytes(SALT_BYTES)), wanted)
         : root;
   }
 

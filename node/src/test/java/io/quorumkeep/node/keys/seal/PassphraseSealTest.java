@@ -53,6 +53,21 @@ class PassphraseSealTest extends SealContract {
   }
 
   @Test
+  void givenPublicPassphrase_whenReplaced_thenOnlyItWasNotStretched() throws IOException {
+    Path file = passphrase(PassphraseSeal.PUBLIC_PASSPHRASE);
+    try (Seal seal = open(file, new Argon2Cost(128, 2, 2));
+        SecretBytes secret = SecretBytes.takeOwnership(new byte[] {1})) {
+      byte[] before = seal.seal(secret, new byte[0]);
+      Files.writeString(file, PassphraseSeal.PUBLIC_PASSPHRASE + "!");
+      seal.rotate();
+      byte[] after = seal.seal(secret, new byte[0]);
+
+      assertThat(HexFormat.of().formatHex(before, 5, 14)).isEqualTo("000000080000000101");
+      assertThat(HexFormat.of().formatHex(after, 5, 14)).isEqualTo("000000800000000202");
+    }
+  }
+
+  @Test
   void givenHeaderThatAsksForTooMuchMemory_whenUnsealed_thenRefusedBeforeItIsTaken() {
     try (Seal seal = open();
         SecretBytes secret = SecretBytes.takeOwnership(new byte[] {1})) {
