@@ -14,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -25,8 +26,8 @@ import org.rocksdb.util.Environment;
  * first process that needs the archive makes it, and others wait for it; it is recreated after each
  * build. If {@code deploy/bin/train} has made a cache, nodes get that instead.
  *
- * <p>Both files lie beside the jars of this module. The launcher of the server finds them there by
- * the same names.
+ * <p>Both files and the {@link UnsignedJars} lie beside the jars of this module. The launcher of
+ * the server finds them there by the same names.
  */
 public final class CdsArchive {
   /** Java does without a file that does not fit, and need not say so. */
@@ -44,14 +45,25 @@ public final class CdsArchive {
 
   /** The class path of nodes. An archive can hold jars, and no folders. */
   public static String classPath() {
-    return isPackaged()
-        ? jars().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))
-        : System.getProperty("java.class.path");
+    if (!isPackaged()) {
+      return System.getProperty("java.class.path");
+    }
+    return Stream.concat(unsignedJars().stream(), jars().stream())
+        .map(Path::toString)
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   /** Where the trained cache of this Java belongs. */
   public static Path trainedCache() {
     return file(".aot");
+  }
+
+  /** Returns the class lists of this build, which a package shares with the archive. */
+  static ClassLists classLists() throws IOException, InterruptedException {
+    try (FileChannel file = lockFile()) {
+      var unused = file.lock(); // until the file is closed
+      return freshLists();
+    }
   }
 
   private static Path file(String ending) {
@@ -63,6 +75,16 @@ public final class CdsArchive {
       return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot list the jars of this build", e);
+    }
+  }
+
+  private static List<Path> unsignedJars() {
+    try {
+      return UnsignedJars.suitThisJava()
+          ? UnsignedJars.copy(target().resolve("lib"), file(".unsigned"))
+          : List.of();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot copy the signed jars of this build", e);
     }
   }
 
@@ -82,9 +104,9 @@ public final class CdsArchive {
 
     private static List<String> flags() {
       Path archive = file(".jsa");
-      try (FileChannel file = FileChannel.open(target().resolve("node.lock"), CREATE, WRITE)) {
+      try (FileChannel file = lockFile()) {
         var unused = file.lock(); // until the file is closed
-        String libraries = "-Djava.library.path=" + unpackRocksDb();
+        String libraries = libraryFlag();
         if (isFresh(trainedCache())) {
           return List.of(libraries, "-XX:AOTCache=" + trainedCache(), QUIET, "-Xlog:aot*=off");
         }
@@ -92,11 +114,7 @@ public final class CdsArchive {
           if (Boolean.getBoolean(REUSE_ONLY)) {
             return List.of(libraries);
           }
-          new AotCacheTraining(
-                  classPath(),
-                  List.of(libraries),
-                  made -> List.of("-XX:ArchiveClassesAtExit=" + made))
-              .run(archive, (cluster, leads) -> {});
+          dump(freshLists(), archive);
         }
         return List.of(libraries, "-XX:SharedArchiveFile=" + archive, QUIET);
       } catch (IOException | UncheckedIOException | IllegalStateException | QuorumkeepException e) {
@@ -107,25 +125,61 @@ public final class CdsArchive {
       }
       return List.of();
     }
+  }
 
-    /** Or each node would unpack a copy, and one that is killed would leave it behind. */
-    private static Path unpackRocksDb() throws IOException {
-      String name = Environment.getJniLibraryFileName("rocksdb");
-      Path folder = Files.createDirectories(target().resolve("native"));
-      if (!isFresh(folder.resolve(name))) {
-        // Nodes that run keep the old file.
-        try (InputStream library = Environment.class.getResourceAsStream("/" + name)) {
-          Path copy = folder.resolve("new");
-          Files.copy(Objects.requireNonNull(library), copy, StandardCopyOption.REPLACE_EXISTING);
-          Files.move(copy, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-        }
+  private static FileChannel lockFile() throws IOException {
+    return FileChannel.open(target().resolve("node.lock"), CREATE, WRITE);
+  }
+
+  private static ClassLists freshLists() throws IOException, InterruptedException {
+    ClassLists lists = ClassLists.in(target());
+    if (!isFresh(lists.node())) {
+      lists.write(classPath(), List.of(libraryFlag()));
+    }
+    return lists;
+  }
+
+  /** Commands run with the class path of nodes here, so one archive serves both. */
+  private static void dump(ClassLists lists, Path archive)
+      throws IOException, InterruptedException {
+    List<String> classes = new ArrayList<>(Files.readAllLines(lists.node()));
+    classes.addAll(Files.readAllLines(lists.client()));
+    Path both = Files.write(target().resolve("all.classes"), classes.stream().distinct().toList());
+    Path draft = file(".draft");
+    JavaRun.complete(
+        List.of(
+            "-Xshare:dump",
+            "-Xmx512m",
+            "-XX:+UseSerialGC",
+            "-XX:ExtraSharedClassListFile=" + both,
+            "-XX:SharedArchiveFile=" + draft,
+            "-cp",
+            classPath()),
+        file(".log"));
+    Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static String libraryFlag() throws IOException {
+    return "-Djava.library.path=" + unpackRocksDb();
+  }
+
+  /** Or each node would unpack a copy, and one that is killed would leave it behind. */
+  private static Path unpackRocksDb() throws IOException {
+    String name = Environment.getJniLibraryFileName("rocksdb");
+    Path folder = Files.createDirectories(target().resolve("native"));
+    if (!isFresh(folder.resolve(name))) {
+      // Nodes that run keep the old file.
+      try (InputStream library = Environment.class.getResourceAsStream("/" + name)) {
+        Path copy = folder.resolve("new");
+        Files.copy(Objects.requireNonNull(library), copy, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(copy, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
       }
-      return folder;
     }
+    return folder;
+  }
 
-    private static boolean isFresh(Path file) {
-      long made = file.toFile().lastModified();
-      return jars().stream().allMatch(jar -> jar.toFile().lastModified() < made);
-    }
+  private static boolean isFresh(Path file) {
+    long made = file.toFile().lastModified();
+    return jars().stream().allMatch(jar -> jar.toFile().lastModified() < made);
   }
 }

@@ -2,6 +2,7 @@
 package io.quorumkeep.dev.cluster;
 
 import io.quorumkeep.raft.local.Ports;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -46,6 +47,9 @@ public final class KafkaBroker implements AutoCloseable {
           "-Xmx768m",
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
+          "-XX:CompileThresholdScaling=4",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
           "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
           "-Dorg.slf4j.simpleLogger.showDateTime=true");
 
@@ -130,10 +134,11 @@ public final class KafkaBroker implements AutoCloseable {
     if (process != null && process.isAlive()) {
       throw new IllegalStateException("the broker runs already");
     }
-    if (!Files.exists(directory.resolve("data/meta.properties"))) {
-      format();
-    }
-    process = launch("kafka.Kafka", properties().toString());
+    String file = properties().toString();
+    process =
+        Files.exists(directory.resolve("data/meta.properties"))
+            ? launch("kafka.Kafka", file)
+            : launch(NewBrokerMain.class.getName(), file, Uuid.randomUuid().toString());
     awaitReady();
   }
 
@@ -166,23 +171,6 @@ public final class KafkaBroker implements AutoCloseable {
     }
   }
 
-  private void format() {
-    Process format =
-        launch(
-            "kafka.tools.StorageTool",
-            "format",
-            "--standalone",
-            "-t",
-            Uuid.randomUuid().toString(),
-            "-c",
-            properties().toString());
-    process = format; // for the shutdown hook
-    await(format);
-    if (format.exitValue() != 0) {
-      throw new IllegalStateException("the broker's data cannot be formatted:\n" + lastOutput());
-    }
-  }
-
   private static String settings(int port, int controllerPort) {
     return String.format(
         Locale.ROOT,
@@ -207,6 +195,8 @@ public final class KafkaBroker implements AutoCloseable {
       group.initial.rebalance.delay.ms=0
       auto.create.topics.enable=false
       log.retention.ms=-1
+      # The default fills 128 MiB of memory at every start.
+      log.cleaner.dedupe.buffer.size=4194304
       # After a kill, the broker waits until its earlier session has ended.
       broker.session.timeout.ms=4000
       broker.heartbeat.interval.ms=300
@@ -219,7 +209,9 @@ public final class KafkaBroker implements AutoCloseable {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(FLAGS);
-    command.addAll(List.of("-cp", KafkaJars.directory().resolve("*").toString(), main));
+    Path own = Checkout.codeSource(NewBrokerMain.class);
+    String classPath = KafkaJars.directory().resolve("*") + File.pathSeparator + own;
+    command.addAll(List.of("-cp", classPath, main));
     command.addAll(List.of(arguments));
     try {
       return new ProcessBuilder(command)

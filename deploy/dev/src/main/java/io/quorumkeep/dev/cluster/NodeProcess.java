@@ -3,6 +3,7 @@ package io.quorumkeep.dev.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorumkeep.node.crypto.algorithm.BackgroundSelfTest;
 import io.quorumkeep.node.runtime.config.ConfigReader;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.raft.local.Ports;
@@ -40,6 +41,17 @@ public final class NodeProcess {
    * see {@link ClusterOptions#FULL_SPEED}.
    */
   private static final List<String> USUAL_FLAGS = usualFlags();
+
+  /** For nodes that need no full speed. Most of their work is their start. */
+  private static final List<String> SHORT_LIVED_FLAGS =
+      List.of(
+          // The first compiler alone needs little CPU, and would get none beside other tests.
+          "-XX:CompilerThreadPriority=0",
+          // Compiling is a third of a start, and much of that code never runs again.
+          "-XX:CompileThresholdScaling=4",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
+          "-D" + BackgroundSelfTest.ON_DEMAND + "=true");
 
   /**
    * UTF-8, as the launchers set it. The rest is for the memory of RocksDB: few arenas, and what it
@@ -261,8 +273,7 @@ public final class NodeProcess {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(USUAL_FLAGS);
     if (!plan.jvmFlags().containsAll(ClusterOptions.FULL_SPEED)) {
-      // The first compiler alone needs little CPU, and would get none beside other tests.
-      command.add("-XX:CompilerThreadPriority=0");
+      command.addAll(SHORT_LIVED_FLAGS);
     }
     command.addAll(plan.jvmFlags());
     command.addAll(moreFlags);
