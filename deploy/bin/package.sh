@@ -59,6 +59,11 @@ unpack_natives() {
   [ "$(find "$directory/native" -name '*.so' | wc -l)" -ge 6 ] || die "native libraries are missing"
 }
 
+# Adds what class archives are made from: DIR/node.classes, DIR/client.classes and DIR/unsigned.
+stage_classes() { # DIR
+  (run_dev io.quorumkeep.dev.cluster.PackageClassesMain "$1") >&2 || die "the classes of a node cannot be listed"
+}
+
 # Clears train if Java is too old to be trained, or stops before the long work if --train was given.
 decide_training() {
   local version
