@@ -6,6 +6,7 @@ import io.quorumkeep.client.QuorumkeepClientBuilder;
 import io.quorumkeep.client.audit.AuditTopic;
 import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
+import io.quorumkeep.node.keys.seal.PassphraseSeal;
 import io.quorumkeep.node.runtime.config.ConfigReader;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.raft.local.Ports;
@@ -357,7 +358,7 @@ public final class LocalCluster implements AutoCloseable {
     addClient(ADMIN);
     pki.createRecoveryKey();
     Path passphrase = directory.resolve("passphrase");
-    Files.writeString(passphrase, "for trying the cluster out only");
+    Files.writeString(passphrase, PassphraseSeal.PUBLIC_PASSPHRASE);
     Files.setPosixFilePermissions(passphrase, PosixFilePermissions.fromString("rw-------"));
     List<Integer> ports = Ports.free(options.nodes() * PORTS_FOR_EACH_NODE);
     StringBuilder members = new StringBuilder();
