@@ -52,8 +52,8 @@ jobs:
           apt-get install -qy --no-install-recommends bzip2 ca-certificates curl git procps python3-venv zstd
           git config --system safe.directory '*'
           # Java takes the home directory from the user database, and the runner sets another HOME.
-          mkdir -p "$HOME/.m2"
-          ln -s "$HOME/.m2" ~root/.m2
+          mkdir -p "$HOME/.m2" "$HOME/.cache"
+          ln -s "$HOME/.m2" "$HOME/.cache" ~root
       - uses: actions/checkout@v5
         with:
           # The upgrade tests build the last release from the history.

@@ -48,6 +48,7 @@ need_scenario_programs() {
 # Two modules are built at a time, because the tests of Raft and of the client mostly wait.
 check_first() {
   rm -f "$tools_stamp"
+  begin_build
   MAVEN_OPTS="-Xms768m ${MAVEN_OPTS:-}" mvn -B -ntp --threads 2 verify "${maven_arguments[@]}"
   # Arguments other than properties may have left modules out.
   [[ " ${maven_arguments[*]}" = *" -"[!D]* ]] || mark_built "$tools_stamp"
@@ -56,7 +57,10 @@ check_first() {
 # Error Prone runs inside the compiler, so all handwritten code is compiled again. Later jobs use these classes.
 check_static() {
   local module
+  exec 9<"$root"
+  lock_file 9
   rm -f "$stamp" "$tools_stamp"
+  begin_build
   for module in $(list_modules); do
     ! compgen -G "$module/src/*/java" >/dev/null || rm -rf "$module"/target/{classes,test-classes,test.classpath}
   done
@@ -76,7 +80,6 @@ second_tier_tags='slow|tools|sweep'
 has_slow_tests() { grep -rqsE "Tag\(\"($second_tier_tags)\"\)" "$1/src/test/java"; } # MODULE
 
 check_slow_tests() { # MODULE
-  [ $# = 1 ] || die 'name a module, or run "verify unit" for all'
   maven_arguments=(-Dquorumkeep.sweep=25 "${maven_arguments[@]}")
   # These tests compute for minutes, so the second compiler pays off.
   # shellcheck disable=SC2034
@@ -126,7 +129,7 @@ check_pods() {
     /usr/bin/python3 -c "import cryptography, yaml" 2>/dev/null || install_packages python3-cryptography python3-yaml
     "$root/deploy/bin/pods.py" "$chart" "$root/deploy/target/quorumkeep-image.tar"
   else
-    say "the pods of the chart were not run, because that needs root"
+    not_run "the pods of the chart, because they need root"
   fi
 }
 
@@ -147,6 +150,8 @@ check_newest_jdk() {
   if [ -n "$newest" ] && [ "$("$newest/bin/java" -version 2>&1)" != "$("$JAVA_HOME/bin/java" -version 2>&1)" ]; then
     say "with the newest JDK, $newest:"
     JAVA_HOME=$newest deploy/bin/demo
+  else
+    not_run "the demo on a newer JDK, because /usr/lib/jvm has none"
   fi
 }
 

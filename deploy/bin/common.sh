@@ -4,7 +4,7 @@
 set -euo pipefail
 # macOS has Bash 3.2, and before 4.4 an empty array counts as an unset variable.
 ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] >= 404)) || set +u
-root=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+root=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 stamp=$root/deploy/dev/target/built
 tools_stamp=$root/integration-tests/target/built
 source "$root/deploy/bin/launch.sh"
@@ -118,16 +118,17 @@ build_tools() {
   need_java
 }
 
+# A folder of sources is newer if a file was deleted from it.
 is_stale() { # STAMP [-o FIND-TEST-FOR-IGNORED-FOLDERS …]
-  [ ! -f "$1" ] || [ -n "$(find "$root" -mindepth 1 \( -name target "${@:2}" \) -prune -o -newer "$1" \
-    \( -name '*.java' -o -name '*.proto' -o -name pom.xml -o -name node.flags -o -path '*/src/main/resources/*' \) \
-    -print -quit)" ]
+  [ ! -f "$1" ] || [ -n "$(find "$root" -mindepth 1 \( -name target -o -name __pycache__ "${@:2}" \) -prune -o -newer "$1" \
+    \( -name '*.java' -o -name '*.proto' -o -name pom.xml -o -name node.flags -o -path '*/src/main/resources/*' \
+    -o -type f -path '*/src/test/resources/*' -o -type d -path '*/src/*/java/*' \) -print -quit)" ]
 }
 
 quick_build() { # MAVEN-ARGUMENT …
   local log=$root/target/build.log begin=$SECONDS
   need_tools
-  mkdir -p "$root/target"
+  begin_build
   say "building Quorumkeep …"
   (cd "$root" && MAVEN_OPTS="-Xms768m ${MAVEN_OPTS:-}" mvn -B --threads 2 "$@" package) 2>&1 |
     tee "$log" | show_progress || {
@@ -149,6 +150,9 @@ show_progress() {
   done
 }
 
+# The stamps get this time, so that an edit during the build does not count as built.
+begin_build() { mkdir -p "$root/target" && touch "$root/target/build-began"; }
+
 mark_built() {
   # Earlier releases documented this class path.
   local link=$root/integration-tests/target/lib
@@ -157,7 +161,7 @@ mark_built() {
     mkdir -p "${link%/*}"
     ln -s ../../deploy/dev/target/lib "$link"
   fi
-  touch "$stamp" "$@"
+  touch -r "$root/target/build-began" "$stamp" "$@"
 }
 
 # For commands that use what was built as it is, so that they disturb no node that runs. They build only if

@@ -33,7 +33,13 @@ last_pass() { # JOB
 passed_earlier() { [ -n "$resumable_commit" ] && [ "$(last_pass "$1")" = "$resumable_commit" ]; }
 
 # Prints the commit that the checkout holds, and nothing if a file differs from it.
-clean_commit() { [ -n "$(git -C "$root" status --porcelain)" ] || git -C "$root" rev-parse --short=8 HEAD; }
+clean_commit() { [ -n "$(git -C "$root" status --porcelain || echo unknown)" ] || git -C "$root" rev-parse --short=8 HEAD; }
+
+# The report ends with what was left out, so that nobody takes it for tested.
+not_run() {
+  [ -z "$resumable_commit" ] || die "a release must not leave out $*"
+  echo "NOT run: $*" >>"$work/not-run"
+}
 
 has_ended() { [ -s "$(folder_of "$1")/status" ]; }
 
@@ -208,6 +214,9 @@ report_jobs() {
   add_up "${job_names[@]}"
   say "verify: $result, after $(as_minutes $SECONDS), with $(as_minutes "$cpu") of CPU time and $jvms JVM starts"
   say "jobs: $((${#job_names[@]} - ${#failed[@]})) passed, ${#failed[@]} failed"
-  for job in "${failed[@]}"; do say "to run it again: deploy/bin/verify job $job ${maven_arguments[*]}"; done
+  [ ! -f "$work/not-run" ] || cat "$work/not-run" >&2
+  for job in "${failed[@]}"; do
+    [ ${#job_names[@]} = 1 ] || say "to run it again: deploy/bin/verify job $job ${maven_arguments[*]}"
+  done
   [ ${#failed[@]} = 0 ] || exit 1
 }

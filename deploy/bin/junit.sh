@@ -13,7 +13,7 @@ test_class_path() { # MODULE
 
 # Runs tests as Surefire would. It fails if none is found.
 run_junit() { # MODULE JUNIT-ARGUMENT …
-  local module=$root/$1 argument properties=()
+  local module=$root/$1 argument properties=() status=0
   for argument in "${maven_arguments[@]}"; do
     [[ $argument != -D* ]] || properties+=("$argument")
   done
@@ -22,7 +22,10 @@ run_junit() { # MODULE JUNIT-ARGUMENT …
     -ea "@$root/.mvn/test.flags" "${junit_flags[@]}" "-Dbasedir=$module" "${properties[@]}" -cp "$(test_class_path "$1")" \
     org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors --details-theme ascii \
     --fail-if-no-tests --reports-dir "$job_folder/$1" "${@:2}") |
-    LC_ALL=C sed -E '/^\[ *\?+ (containers|tests) |^Test run finished/d' || return 1
+    LC_ALL=C sed -E '/^\[ *\?+ (containers|tests) |^Test run finished/d' || status=$?
+  [ $status != 2 ] || die "no test matches"
+  [ $status = 0 ] || return 1
+  [ -f "$job_folder/$1/TEST-junit-jupiter.xml" ] || die "the JVM exited before its tests had ended"
 }
 
 # Runs as many classes at a time as the module's POM says.
@@ -58,13 +61,22 @@ needs_maven() { # MODULE
   [ -n "$(find "${inputs[@]}" -type f -newer "$compiled" ! -path "$1/src/*/java/io/*" -print -quit)" ]
 }
 
+class_names() { sed 's|.*/||; s|\.java$||'; }
+
 # Compiles the changed files of a module, and those that name them, because javac copies constants into callers.
 compile_changes() { # MODULE
-  local target=$1/target sources classes=classes
-  find "$1"/src/*/java -name '*.java' -newer "$target/test.classpath" | sed 's|.*/||; s|\.java$||' >"$work/changed"
+  local target=$1/target sources classes=classes known=
+  touch "$work/began"
+  find "$1"/src/*/java -name '*.java' -newer "$target/test.classpath" | class_names >"$work/changed"
   [ -s "$work/changed" ] || return 0
   # Without this folder, Maven's next build compiles the whole module.
   rm -rf "$target/maven-status"
+  # A constant may be defined by one of a changed class.
+  until [ "$(wc -l <"$work/changed")" = "$known" ]; do
+    known=$(wc -l <"$work/changed")
+    { grep -rlE "static final .*=.*\b($(paste -sd '|' "$work/changed"))\.[A-Z]" "$1"/src/*/java || [ $? = 1 ]; } |
+      class_names | sort -u -o "$work/changed" - "$work/changed"
+  done
   for sources in "$1"/src/{main,test}/java; do
     if [ -d "$sources" ] && grep -rlwF --include='*.java' -f "$work/changed" "$sources" >"$work/sources"; then
       "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --release 17 -g -parameters -proc:none \
@@ -72,7 +84,7 @@ compile_changes() { # MODULE
     fi
     classes=test-classes
   done
-  touch -r "$work/changed" "$target/test.classpath"
+  touch -r "$work/began" "$target/test.classpath"
 }
 
 need_compiled_tests() { # MODULE

@@ -58,3 +58,11 @@ plan_release() {
     "tool chaos "{failover,members,sites,archive,age} "tool siem "{recipes,opensearch,syslog-ng} \
     "tool release" "tool release-check" released_package "tool control-plane" "tool fresh" all_on_newest_jdk mutants
 }
+
+# Whether some part has this job. Any single scenario is one too.
+is_job() ( # JOB
+  [[ ! $1 =~ ^(scenario\ [A-Za-z]+|clients(\ (long|go|extra))*)$ ]] || exit 0
+  plan_release
+  for job in "${job_names[@]}"; do [ "$job" != "$1" ] || exit 0; done
+  exit 1
+)

@@ -4,9 +4,13 @@ package io.quorumkeep.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,6 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How {@code deploy/bin/verify} runs jobs, and when it says that they have passed. */
 @Tag("tools")
 class VerifyTest {
+  private static final String WRITE_REPORT =
+      "until [ \"$1\" = --reports-dir ]; do shift; done;"
+          + " mkdir -p $2; touch $2/TEST-junit-jupiter.xml";
+
   @TempDir private Path home;
   private LauncherSandbox machine;
 
@@ -48,7 +56,8 @@ class VerifyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"nothing", "job nothing", "ci --short", "unit --go", "one", "release x"})
+  @ValueSource(
+      strings = {"nothing", "job lint siem", "ci --short", "unit --go", "one", "release x"})
   void givenWrongArguments_whenRun_thenNothingStarts(String arguments) throws Exception {
     machine.file("pom.xml", "");
 
@@ -102,6 +111,73 @@ class VerifyTest {
     machine.program("mvn", "echo Java version: 21.0.1; [ $1 = -v ] || kill -KILL 0");
 
     assertThat(verify().output()).contains("0 passed, 1 failed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"slow", "tools", "sweep"})
+  void givenModuleWithATag_whenItsPartRuns_thenThoseTestsRun(String tag) throws Exception {
+    builtModules(tag, WRITE_REPORT);
+
+    LauncherSandbox.Run run = verify("unit");
+
+    assertThat(run.exitCode()).as(run.output()).isZero();
+    assertThat(run.output()).contains("NOT run: the published test vectors");
+    assertThat(machine.calls())
+        .anyMatch(call -> call.matches(".*basedir=\\S*/node .*--include-tag \\S*" + tag + ".*"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {WRITE_REPORT + "; exit 1", WRITE_REPORT + "; exit 2", "exit 0"})
+  void givenTestsThatFailOrEndEarly_whenTheyRun_thenTheJobFails(String java) throws Exception {
+    builtModules("slow", java);
+
+    assertThat(verify("job slow_tests node").output()).contains("0 passed, 1 failed");
+  }
+
+  @Test
+  void givenGroupsOfScenarios_whenAReleaseIsPlanned_thenEachHasAJob() throws Exception {
+    builtModules("slow", WRITE_REPORT);
+    machine.program("git", "echo 11111111");
+    List<String> groups =
+        Pattern.compile("(?m)^ +([a-z |]+)\\) run_scenarios")
+            .matcher(Files.readString(Path.of("bin/checks.sh")))
+            .results()
+            .flatMap(labels -> Stream.of(labels.group(1).split(" \\| ", -1)))
+            .map(group -> "scenarios " + group + "\n")
+            .toList();
+
+    assertThat(groups).contains("scenarios other\n");
+    assertThat(verify("release --status").output()).contains(groups);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"touch node/src/test/resources/a", "rm node/src/test/java/io/B.java"})
+  void givenEditDuringTheFirstTier_whenAJobFollows_thenItBuildsAgain(String edit) throws Exception {
+    machine.file("node/src/test/resources/a", "");
+    machine.file("node/src/test/java/io/B.java", "");
+    builtModules("slow", WRITE_REPORT);
+    // The loop waits for the next tick of the file system's clock.
+    String later = "until [ tick -nt target/build-began ]; do touch tick; done; " + edit;
+    machine.program("mvn", "echo Java version: 21.0.1; case $* in *verify) " + later + ";; esac");
+
+    verify();
+    verify("job slow_tests node");
+
+    assertThat(machine.calls()).anyMatch(call -> call.endsWith(" package"));
+  }
+
+  private void builtModules(String tag, String java) throws IOException {
+    machine.file("pom.xml", "    <module>raft</module>\n    <module>node</module>\n");
+    for (String module : List.of("raft", "node")) {
+      machine.file(module + "/pom.xml", "");
+      machine.file(module + "/src/test/java/io/ATest.java", "@Tag(\"" + tag + "\")");
+      machine.file(module + "/target/test.classpath", "");
+    }
+    machine.file("integration-tests/target/built", "");
+    machine.file(
+        "deploy/bin/checks.sh",
+        Files.readString(Path.of("bin/checks.sh")) + "need_programs_of() { :; }\n");
+    Files.writeString(home.resolve("jvm/21/bin/java"), java, StandardOpenOption.APPEND);
   }
 
   private void releaseOfTwoJobs(String step) throws IOException {
