@@ -168,7 +168,7 @@ public final class Node implements AutoCloseable {
     ApiGateway gateway =
         replica.gateway(calculators, new PayloadLimits(config.limits().maxMessageBytes()));
     this.api = resources.add(apiServer(config, gateway));
-    this.jwtAuthenticator = resources.add(JwtAuthenticator.start(config.issuers()));
+    this.jwtAuthenticator = resources.add(JwtAuthenticator.start(config.issuers(), context.time()));
     this.http =
         Optional.ofNullable(config.http().listen()).map(at -> httpPlane(config, at, gateway));
     http.ifPresent(resources::add);

@@ -85,8 +85,13 @@ public final class JwtAuthenticator implements AutoCloseable {
 
   /** Begins to read the keys of each issuer, on a separate thread, and does not wait for them. */
   public static JwtAuthenticator start(List<IssuerSettings> all) {
+    return start(all, new SystemTime());
+  }
+
+  /** Does the same, and checks the dates of tokens against the given clock. */
+  public static JwtAuthenticator start(List<IssuerSettings> all, TimeSource time) {
     ThreadScheduler checking = new ThreadScheduler("token-signatures");
-    JwtAuthenticator jwtAuthenticator = new JwtAuthenticator(new SystemTime(), checking);
+    JwtAuthenticator jwtAuthenticator = new JwtAuthenticator(time, checking);
     jwtAuthenticator.threads.add(checking);
     for (IssuerSettings settings : all) {
       ThreadScheduler thread = new ThreadScheduler("issuer-" + settings.name());
