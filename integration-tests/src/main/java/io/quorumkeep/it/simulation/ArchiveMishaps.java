@@ -59,14 +59,26 @@ record ArchiveMishaps(
 
   /** Deletes or corrupts the state of the newest base, or a segment after it but the last. */
   void damage() {
+    damageArchive(/* onlyCorruptsBase= */ false);
+  }
+
+  /** Corrupts the state of the newest base, and reports the drill that finds it. */
+  void corruptBase() {
+    damageArchive(/* onlyCorruptsBase= */ true);
+  }
+
+  private void damageArchive(boolean onlyCorruptsBase) {
     BackupArchive archive = new BackupArchive(new SimObjectStore(objects, "", (path, none) -> {}));
     try {
       ArchiveSegment head = archive.requireHead();
       ArchiveCatalog.Base base = head.catalog().newestBase().orElseThrow();
       List<String> needed =
-          objects.keySet().stream().filter(path -> isNeeded(path, base, head)).toList();
+          objects.keySet().stream()
+              .filter(path -> isNeeded(path, base, head))
+              .filter(path -> !onlyCorruptsBase || path.endsWith(BackupFiles.STATE))
+              .toList();
       String path = admin.random().pick(needed);
-      boolean deletes = admin.random().chance(500);
+      boolean deletes = !onlyCorruptsBase && admin.random().chance(500);
       byte[] content = Objects.requireNonNull(objects.remove(path)).clone();
       if (!deletes) {
         content[content.length / 2] ^= 1;

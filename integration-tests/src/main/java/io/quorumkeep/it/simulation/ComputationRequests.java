@@ -110,7 +110,7 @@ final class ComputationRequests {
 
   SimRequest any() {
     if (!later.isEmpty() && random.chance(450)) {
-      return random.pick(later).get();
+      return giveBack();
     }
     KeyVersionName active = random.chance(900) ? targets.active(random) : null;
     KeyName key = active == null ? calls.key() : active.key();
@@ -122,6 +122,11 @@ final class ComputationRequests {
             .toList();
     KeyUseModel use = random.pick(suitable.isEmpty() || random.chance(80) ? FIRST_USES : suitable);
     return checked(use, key, first(use, key, kind));
+  }
+
+  /** Decrypts, verifies or unwraps what an earlier request made. */
+  SimRequest giveBack() {
+    return random.pick(later).get();
   }
 
   SimRequest checkLeases() {

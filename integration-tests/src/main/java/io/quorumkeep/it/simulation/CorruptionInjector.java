@@ -19,7 +19,7 @@ import java.util.Map;
  * sound majority always exists, although it may be down.
  */
 final class CorruptionInjector {
-  private static final List<Fault> KINDS =
+  static final List<Fault> KINDS =
       List.of(
           Fault.ROWS_CHANGED_WHILE_RUNNING,
           Fault.ROWS_CHANGED_WHILE_STOPPED,
@@ -77,8 +77,13 @@ final class CorruptionInjector {
     if (world.truth().lastSequence() >= nextStrikeAtSequence) {
       strike(random.pick(enabled));
     }
-    TABLES.forEach(this::rememberRows);
+    rememberRows();
     start();
+  }
+
+  /** Notes the present rows, so that a later strike can put them back. */
+  void rememberRows() {
+    TABLES.forEach(this::rememberRows);
   }
 
   private void rememberRows(Table table) {
@@ -99,7 +104,12 @@ final class CorruptionInjector {
 
   private void strike(Fault fault) {
     SimNode leader = world.log().leader();
-    SimNode node = leader != null && random.chance(400) ? leader : random.pick(nodes);
+    strike(fault, leader != null && random.chance(400) ? leader : random.pick(nodes));
+  }
+
+  /** Does nothing if the node is down, or if any node is corrupt already. */
+  void strike(Fault fault, SimNode node) {
+    SimNode leader = world.log().leader();
     if (!node.isUp()
         || node.store().willFailNextCommit()
         || !Feature.STORED_ROW_DIGEST.isEnabledAt(new StateReader(node.store()).features().level())

@@ -21,5 +21,17 @@ enum DisasterBug {
   /**
    * The follower says that the configured recovery keys open the archive, and takes no new base.
    */
-  RECOVERY_KEYS_ASSUMED
+  RECOVERY_KEYS_ASSUMED;
+
+  /** The run that exposes this bug, whatever the seed. */
+  DisasterAim aim() {
+    return switch (this) {
+      case NONE -> throw new IllegalStateException("no run aims at the absence of a bug");
+      case RULE_NOT_ENFORCED, PENDING_REPORTED_AS_CONFIRMED -> DisasterAim.BUCKET_OUTAGE;
+      case CONFIRMED_BEFORE_STORED, LAST_SEGMENT_IGNORED -> DisasterAim.BURST_OF_KEYS;
+      case EPOCH_SECRET_NOT_STORED, DESTROYED_KEYS_KEPT -> DisasterAim.ERASURE;
+      case BASE_NOT_REPORTED -> DisasterAim.DAMAGED_BASE;
+      case RECOVERY_KEYS_ASSUMED -> DisasterAim.NEW_RECOVERY_KEY;
+    };
+  }
 }

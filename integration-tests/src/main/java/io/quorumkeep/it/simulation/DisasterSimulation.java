@@ -36,6 +36,7 @@ final class DisasterSimulation {
   private static final int SAMPLING = 16;
 
   private final long seed;
+  private final @Nullable DisasterAim aim;
   private final DisasterBug bug;
   private final SeededRandom random;
   private final byte[] firstSecret = new byte[EpochSecrets.SECRET_BYTES];
@@ -48,8 +49,10 @@ final class DisasterSimulation {
   private boolean faulty;
   private boolean hadMishap;
 
-  static Simulation.Result run(long seed, DisasterBug bug, @Nullable Consumer<String> trace) {
-    DisasterSimulation simulation = new DisasterSimulation(seed, bug, trace);
+  /** Without an aim, the seed draws the requests and the faults. */
+  static Simulation.Result run(
+      long seed, @Nullable DisasterAim aim, DisasterBug bug, @Nullable Consumer<String> trace) {
+    DisasterSimulation simulation = new DisasterSimulation(seed, aim, bug, trace);
     try {
       return simulation.run();
     } finally {
@@ -57,14 +60,18 @@ final class DisasterSimulation {
     }
   }
 
-  private DisasterSimulation(long seed, DisasterBug bug, @Nullable Consumer<String> trace) {
+  private DisasterSimulation(
+      long seed, @Nullable DisasterAim aim, DisasterBug bug, @Nullable Consumer<String> trace) {
     this.seed = seed;
+    this.aim = aim;
     this.bug = bug;
     this.random = new SeededRandom(seed);
     random.fill(firstSecret);
-    this.world =
-        Simulation.newEnvironment(
-            SimulationPlan.drawShort(random.split()), random, SeededBug.NONE, trace);
+    SimulationPlan plan =
+        aim == null
+            ? SimulationPlan.drawShort(random.split())
+            : SimulationPlan.drawAimed(random.split(), 0, /* erasesDaily= */ false);
+    this.world = Simulation.newEnvironment(plan, random, SeededBug.NONE, trace);
     this.invariants = new DisasterInvariants(world, random.split(), bug);
     // These replace the reference model, which knows no off-site policy.
     world
@@ -86,10 +93,15 @@ final class DisasterSimulation {
     DisasterWorkload workload = new DisasterWorkload(admin, invariants);
     try {
       setUp(admin);
-      work(workload, new ArchiveMishaps(admin, objects, invariants));
+      ArchiveMishaps mishaps = new ArchiveMishaps(admin, objects, invariants);
+      if (aim == null) {
+        work(workload, mishaps);
+      } else {
+        follow(aim, workload, mishaps);
+      }
       check(true);
       EventReplay.checkIndex(world.truth().store());
-      if (seed % SAMPLING == 1 || (hadMishap && seed % 2 == 0)) {
+      if (aim != null || seed % SAMPLING == 1 || (hadMishap && seed % 2 == 0)) {
         recover();
       }
     } catch (RuntimeException e) {
@@ -125,8 +137,13 @@ final class DisasterSimulation {
         () ->
             !Feature.RECOVERY_KEY_REPORTS.isEnabledAt(state.features().level())
                 || state.offsite().recoveryKeys().members().size() == nodes.size());
+    if (aim != null) {
+      // A node serves only the log after its oldest checkpoint, and here no fault injector takes
+      // one.
+      nodes.forEach(node -> await("a checkpoint", () -> hasCheckpoint(node)));
+    }
     startFollower();
-    if (random.chance(250)) {
+    if (aim == null && random.chance(250)) {
       startFollower();
     }
     await("the first base", () -> state.offsite().confirmedSequence() > 0);
@@ -142,6 +159,25 @@ final class DisasterSimulation {
           }
           return done;
         });
+  }
+
+  /** Asks for one if there is none yet. */
+  private static boolean hasCheckpoint(SimNode node) {
+    if (node.oldestCheckpoint() != Long.MAX_VALUE) {
+      return true;
+    }
+    var unused = node.checkpoint();
+    return false;
+  }
+
+  private void follow(DisasterAim aimed, DisasterWorkload workload, ArchiveMishaps mishaps) {
+    ScriptClock clock = new ScriptClock(world);
+    clock.play(() -> new DisasterScripts(this, clock, workload, mishaps).play(aimed));
+  }
+
+  void cutOffBucket(int milliseconds) {
+    invariants.count("bucket outages");
+    bucketDownUntil = world.loop().nowNanos() + milliseconds * MILLISECOND;
   }
 
   private void work(DisasterWorkload workload, ArchiveMishaps mishaps) {
@@ -191,8 +227,7 @@ final class DisasterSimulation {
         world.calendar().leap(Duration.ofDays(31));
       }
       if (random.chance(10)) {
-        invariants.count("bucket outages");
-        bucketDownUntil = world.loop().nowNanos() + random.between(50, 1_500) * MILLISECOND;
+        cutOffBucket(random.between(50, 1_500));
       }
       pass(random.between(1, 100));
       // The status can become wrong without any change to the archive.
@@ -227,7 +262,8 @@ final class DisasterSimulation {
     Scope life = new Scope();
     ObjectStore store =
         new SimObjectStore(objects, "", (path, content) -> write(life, path, content));
-    new SimBackupFollower(new SimAdminClient(world, nodes, random.split(), life), store, bug)
+    new SimBackupFollower(
+            new SimAdminClient(world, nodes, random.split(), life), store, bug, aim != null)
         .stepAfter(Duration.ZERO);
   }
 
@@ -237,7 +273,7 @@ final class DisasterSimulation {
     }
     boolean fails = faulty && random.chance(40);
     if (!fails || random.chance(500)) {
-      check(seed % SAMPLING == 0 || random.below(SAMPLING) == 0);
+      check(aim != null || seed % SAMPLING == 0 || random.below(SAMPLING) == 0);
       change(path, content);
     }
     if (fails) {

@@ -178,6 +178,13 @@ final class DisasterWorkload {
                 response.getOffsite(), "the seal", state -> state.seal().inForce()));
   }
 
+  /** Asks for one more key, and returns its name. */
+  KeyName createNext() {
+    requests++;
+    create();
+    return keys.get(keys.size() - 1);
+  }
+
   private void create() {
     KeyName name = new KeyName(NAMESPACE, "k" + requests);
     keys.add(name);
@@ -199,7 +206,7 @@ final class DisasterWorkload {
         : List.of(Attribute.newBuilder().setName("Name").setValue(key.key()).build());
   }
 
-  private void encrypt(KeyName key) {
+  void encrypt(KeyName key) {
     String plaintext = "message " + requests;
     send(
         EncryptRequest.newBuilder()
@@ -216,7 +223,7 @@ final class DisasterWorkload {
         response -> invariants.released(response));
   }
 
-  private void suspend(KeyVersionName name) {
+  void suspend(KeyVersionName name) {
     send(
         SuspendKeyRequest.newBuilder().setName(name.toString()),
         SuspendKeyResponse.class,
@@ -227,7 +234,7 @@ final class DisasterWorkload {
                 has(name, version -> version.state() != KeyState.ACTIVE)));
   }
 
-  private void revoke(KeyVersionName name) {
+  void revoke(KeyVersionName name) {
     send(
         RevokeKeyRequest.newBuilder()
             .setName(name.toString())

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Injects, from time to time, a fault that is not tied to a single message. */
 final class FaultInjector {
-  private static final List<Fault> KINDS =
+  static final List<Fault> KINDS =
       List.of(
           Fault.CRASH,
           Fault.RESTART,
@@ -84,7 +84,7 @@ final class FaultInjector {
             });
   }
 
-  private void leap(Duration by) {
+  void leap(Duration by) {
     world.journal().note(() -> "the calendar leaps by " + by);
     world.calendar().leap(by);
   }
@@ -101,10 +101,17 @@ final class FaultInjector {
       SimNode node = random.pick(nodes);
       if (nodes.stream().anyMatch(each -> each.healer().isFencedFor(FAULTS_WHILE_FENCED))) {
         nodes.forEach(each -> each.setClock(0));
-      } else if (happens(fault, node)) {
-        world.journal().injected(fault);
+      } else {
+        inject(fault, node);
       }
       strikeLater();
+    }
+  }
+
+  /** Does nothing if the fault is not possible now. */
+  void inject(Fault fault, SimNode node) {
+    if (happens(fault, node)) {
+      world.journal().injected(fault);
     }
   }
 

@@ -87,6 +87,10 @@ final class InvariantChecker {
     return acknowledged;
   }
 
+  int attempts() {
+    return sent.size();
+  }
+
   int answers() {
     return answers;
   }

@@ -86,7 +86,7 @@ final class KeyRequests {
   }
 
   /** The node makes the material. */
-  private static Message rotation(KeyName key) {
+  static Message rotation(KeyName key) {
     return ApiRequests.message(new KeyCommand.Rotate(key, 1, NO_MATERIAL));
   }
 

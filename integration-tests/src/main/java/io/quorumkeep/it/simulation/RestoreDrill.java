@@ -47,6 +47,11 @@ final class RestoreDrill {
     }
   }
 
+  /** Replaces any earlier backup. */
+  void backUpNow(SimNode node) {
+    backup = backUp(node);
+  }
+
   private static @Nullable Backup backUp(SimNode node) {
     if (!node.isUp()
         || !node.healer().isHealthy()

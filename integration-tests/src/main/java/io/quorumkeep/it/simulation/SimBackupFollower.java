@@ -39,7 +39,7 @@ final class SimBackupFollower implements FollowedCluster {
   private final BackupFollower follower;
   private long steps;
 
-  SimBackupFollower(SimAdminClient client, ObjectStore store, DisasterBug bug) {
+  SimBackupFollower(SimAdminClient client, ObjectStore store, DisasterBug bug, boolean isAimed) {
     this.client = client;
     this.world = client.world();
     this.bug = bug;
@@ -56,7 +56,8 @@ final class SimBackupFollower implements FollowedCluster {
             new BackupFollower.Settings(
                 "main",
                 new UUID(random.any(), random.any()).toString(),
-                Duration.ofSeconds(random.chance(300) ? 1 : 3_600),
+                // Frequent bases would repair what a script has just damaged.
+                Duration.ofSeconds(!isAimed && random.chance(300) ? 1 : 3_600),
                 random.between(1, 3)));
   }
 

@@ -63,6 +63,8 @@ final class SimCredentialClient {
   private final SeededRandom random;
   private final Scope life = new Scope();
   private int rounds;
+  private int lastRound = MAX_ROUNDS;
+  private boolean finished;
 
   /** How a caller authenticates. */
   private interface Proof {
@@ -87,9 +89,21 @@ final class SimCredentialClient {
     this.random = random;
   }
 
+  /** Begins one further round, and none after it. */
+  void beginOneRound() {
+    lastRound = rounds + 1;
+    goOn();
+  }
+
+  boolean isFinished() {
+    return finished;
+  }
+
   /** Begins the next round, after a while. */
   void goOn() {
-    if (++rounds <= MAX_ROUNDS) {
+    finished = rounds == lastRound;
+    if (!finished) {
+      rounds++;
       world.loop().after(random.between(0, TIMEOUT.toNanos()), life, this::create);
     }
   }
@@ -232,7 +246,7 @@ final class SimCredentialClient {
 
   /** The date leaps ahead now and then. */
   private boolean hasExpired() {
-    return world.truth().state().credentials("", MAX_ROUNDS).stream()
+    return world.truth().state().credentials("", lastRound).stream()
         .anyMatch(
             each -> each.id().endsWith("-" + rounds) && !logTime().isBefore(each.expiresAt()));
   }

@@ -42,10 +42,11 @@ final class SimEpochStore implements EpochStore {
 
   /** For one of a minority: the offer may not have reached it. */
   void mayLackFirstSecret() {
+    boolean isAimed = journal.isArmed(Fault.EPOCH_FILE_LEFT_OVER);
     if (journal.strikes(Fault.EPOCH_FILE_LEFT_OVER, 400)) {
       onDisk.clear();
       clusterId = "";
-      if (random.chance(700)) {
+      if (isAimed || random.chance(700)) {
         clusterId = "00000000-0000-4000-8000-000000000000";
         byte[] secret = new byte[EpochSecrets.SECRET_BYTES];
         random.fill(secret);

@@ -252,12 +252,13 @@ final class SimLog {
     }
   }
 
-  private void elect(SimNode favourite) {
+  /** Makes this node the leader if it can vote, and otherwise another. */
+  void elect(SimNode favourite) {
     List<SimNode> candidates = nodes.stream().filter(SimNode::isUp).toList();
     if (!isQuorumUp()) {
       return;
     }
-    settle();
+    depose(underWay.isEmpty() ? 0 : random.below(underWay.size() + 1));
     SimNode elected =
         favourite.canVote()
             ? favourite
@@ -294,9 +295,12 @@ final class SimLog {
     }
   }
 
-  /** Decides what of a leader's entries outlives it. */
-  private void settle() {
-    int survivors = underWay.isEmpty() ? 0 : random.below(underWay.size() + 1);
+  boolean hasUncommittedEntries() {
+    return !underWay.isEmpty();
+  }
+
+  /** Ends the leader's term. So many of its uncommitted entries outlive it. */
+  void depose(int survivors) {
     for (int i = 0; i < survivors; i++) {
       commit(underWay.remove());
     }

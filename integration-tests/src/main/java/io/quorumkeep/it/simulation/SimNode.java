@@ -19,6 +19,7 @@ import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.RetainedHistory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -44,6 +45,7 @@ final class SimNode {
   private final Deque<Checkpoint> kept = new ArrayDeque<>();
   private InMemoryKeyValueStore store;
   private long clockOffsetSeconds;
+  private long lagNanos;
   private int checkpoints;
   private int supportedLevel;
   private SimProcess process;
@@ -177,6 +179,15 @@ final class SimNode {
     clockOffsetSeconds = offsetSeconds;
   }
 
+  /** From now on, the node waits so long before it applies committed entries. */
+  void setLag(Duration lag) {
+    lagNanos = lag.toNanos();
+  }
+
+  long lagNanos() {
+    return lagNanos;
+  }
+
   SeededRandom newEntropy() {
     return world.bug() == SeededBug.ENTROPY_REPEATS
         ? new SeededRandom(entropySeed)
@@ -240,13 +251,15 @@ final class SimNode {
 
   /** The process ends now. The store keeps all, or loses what was not forced to disk. */
   void crash(boolean losesUnforced) {
+    int unforced = store.unflushedCommits();
+    crashKeeping(losesUnforced ? random.below(unforced + 1) : unforced);
+  }
+
+  /** The process ends now, and the store keeps so many of the commits that were not forced. */
+  void crashKeeping(int commits) {
     long believed = facts().appliedIndex();
     process.end();
-    if (losesUnforced) {
-      store.crash(random.below(store.unflushedCommits() + 1));
-    } else {
-      store.crash(store.unflushedCommits());
-    }
+    store.crash(commits);
     world.journal().note(() -> id + " crashed");
     startLater(believed, random.between(5 * MILLISECOND, 1_500 * MILLISECOND));
   }

@@ -294,7 +294,7 @@ final class SimProcess {
       return;
     }
     pumping = true;
-    long delay = random.between(20_000L, world.plan().networkNanos());
+    long delay = node.lagNanos() + random.between(20_000L, world.plan().networkNanos());
     if (world.journal().strikes(Fault.APPLY_LAG, 10)) {
       delay += random.between(50 * MILLISECOND, 1_500 * MILLISECOND);
     }

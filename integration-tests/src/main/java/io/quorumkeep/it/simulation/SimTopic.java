@@ -69,7 +69,7 @@ final class SimTopic {
   }
 
   private boolean refuses() {
-    return journal.isEnabled(Fault.TOPIC_REFUSES) && loop.nowNanos() < refusesUntilNanos;
+    return !journal.isHealed() && loop.nowNanos() < refusesUntilNanos;
   }
 
   private final class Sink implements AuditSink {

@@ -16,6 +16,7 @@ import java.util.List;
 
 /** What the clients of a run ask for, in an order that the seed decides. */
 final class SimWorkload {
+  private static final int MIN_FAULTS = 5;
   private static final int SOON_PERMILLE = 700;
   private static final int WORN_OUT_PERMILLE = 200;
   private static final int MANY_VERSIONS = 18;
@@ -23,6 +24,7 @@ final class SimWorkload {
   private static final int VALIDATED_PERMILLE = 400;
 
   private final SimulationPlan plan;
+  private final SimulationTrace journal;
   private final SeededRandom random;
   private final RequestFactory calls;
   private final KeyRequests keys;
@@ -35,6 +37,7 @@ final class SimWorkload {
 
   SimWorkload(SimEnvironment world, SeededRandom random) {
     this.plan = world.plan();
+    this.journal = world.journal();
     this.random = random;
     this.calls = new RequestFactory(world, random);
     TargetVersionPicker targets = new TargetVersionPicker(world.checker(), world.safe());
@@ -49,8 +52,17 @@ final class SimWorkload {
         .forEach((operation, weight) -> bag.addAll(Collections.nCopies(weight, operation)));
   }
 
+  /** A run whose faults are all rare goes on until some of them have struck. */
   boolean isExhausted() {
-    return calls.made() >= plan.operations();
+    return calls.made() >= plan.operations() && journal.faults() >= MIN_FAULTS;
+  }
+
+  RequestFactory calls() {
+    return calls;
+  }
+
+  ComputationRequests computations() {
+    return computations;
   }
 
   /** Calls handed out so far. */
@@ -75,6 +87,12 @@ final class SimWorkload {
     return random.chance(VALIDATED_PERMILLE) ? validatedFirst(next) : next;
   }
 
+  /** A request of this operation, unless an earlier request has one that must follow it. */
+  SimRequest nextOf(SimOperation operation) {
+    calls.beginNext();
+    return calls.following().isEmpty() ? generate(operation) : calls.following().remove().get();
+  }
+
   SimRequest liftSeal() {
     return calls.call(
         SimOperation.LIFT_SEAL, Simulation.ADMIN, LiftSealRequest.getDefaultInstance());
@@ -93,6 +111,10 @@ final class SimWorkload {
         && plan.slowAlgorithm() == null) {
       wearOut(calls.key());
     }
+    return generate(operation);
+  }
+
+  private SimRequest generate(SimOperation operation) {
     return switch (operation) {
       case CREATE -> keys.create();
       case GRANT -> grants.create();
@@ -135,7 +157,7 @@ final class SimWorkload {
   }
 
   /** Asks what would become of a change, if a dry run takes it, and then makes it. */
-  private SimRequest validatedFirst(SimRequest change) {
+  SimRequest validatedFirst(SimRequest change) {
     PlannedChange planned = PredictionChecker.plan(change);
     if (planned == null) {
       return change;

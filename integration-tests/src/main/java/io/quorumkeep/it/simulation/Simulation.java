@@ -45,6 +45,8 @@ public final class Simulation {
   /** So few that use counts get rows, and that crashes come before and after that. */
   private static final long RECENT_USES = 40;
 
+  private final @Nullable Aim aim;
+  private final SeededRandom random;
   private final SimulationPlan plan;
   private final EventLoop loop;
   private final FaultInjector faultInjector;
@@ -97,11 +99,12 @@ public final class Simulation {
 
   /** Runs one seed; {@code trace} gets every step, the same for the same seed. */
   public static Result run(long seed, @Nullable Consumer<String> trace) {
-    return run(seed, SeededBug.NONE, trace);
+    return run(seed, null, SeededBug.NONE, trace);
   }
 
-  static Result run(long seed, SeededBug bug, @Nullable Consumer<String> trace) {
-    Simulation simulation = new Simulation(new SeededRandom(seed), bug, trace);
+  /** Without an aim, the seed draws the requests and the faults. */
+  static Result run(long seed, @Nullable Aim aim, SeededBug bug, @Nullable Consumer<String> trace) {
+    Simulation simulation = new Simulation(new SeededRandom(seed), aim, bug, trace);
     try {
       return simulation.run(seed);
     } finally {
@@ -109,26 +112,32 @@ public final class Simulation {
     }
   }
 
-  private Simulation(SeededRandom random, SeededBug bug, @Nullable Consumer<String> trace) {
+  private Simulation(
+      SeededRandom random, @Nullable Aim aim, SeededBug bug, @Nullable Consumer<String> trace) {
+    this.aim = aim;
+    this.random = random;
     byte[] firstSecret = new byte[EpochSecrets.SECRET_BYTES];
     random.fill(firstSecret);
-    this.plan = SimulationPlan.draw(random.split());
+    this.plan = aim == null ? SimulationPlan.draw(random.split()) : aim.plan(random.split());
     this.world = newEnvironment(plan, random, bug, trace);
     this.loop = world.loop();
     this.journal = world.journal();
     this.referenceReplica = world.truth();
+    if (aim != null) {
+      aim.faultsAtStart().forEach(journal::arm);
+    }
     this.nodes = newNodes(world, random, firstSecret);
     this.workload = new SimWorkload(world, random.split());
     for (int i = 1; i <= plan.clients(); i++) {
       clients.add(new SimClient("c" + i, world, workload, nodes, random.split()));
     }
-    clients.add(new SimClient("officer", world, workload, nodes, random.split()).onWatch());
+    if (aim == null) {
+      clients.add(new SimClient("officer", world, workload, nodes, random.split()).onWatch());
+    }
     this.faultInjector = new FaultInjector(world, nodes, random.split());
-    faultInjector.start();
     this.holder = new SimCredentialClient(world, nodes, random.split());
     this.drill = new RestoreDrill(world, nodes, random.split());
     this.corruption = new CorruptionInjector(world, nodes, random.split());
-    corruption.start();
     this.upgrade = new SimUpgrade(plan, nodes, random.split());
   }
 
@@ -191,17 +200,11 @@ public final class Simulation {
   }
 
   private Result run(long seed) {
-    nodes.forEach(SimNode::pump);
-    world.log().watch();
-    clients.forEach(SimClient::goOn);
-    if (seed % 2 == 0) {
-      holder.goOn();
+    if (aim == null) {
+      workAtRandom(seed);
+    } else {
+      follow(aim);
     }
-    runUntil(LONGEST_RUN_NANOS, "the work was not done", workload::isExhausted);
-    faultInjector.end();
-    runUntil(loop.nowNanos() + TIME_TO_REST_NANOS, "the cluster did not come to rest", this::rests);
-    corruption.strikeAtRest();
-    runUntil(loop.nowNanos() + TIME_TO_REST_NANOS, "an idle node did not heal", this::rests);
     if (journal.isClean()) {
       checkTheEnd();
     }
@@ -214,6 +217,37 @@ public final class Simulation {
         journal.injected(),
         journal.counts(),
         journal.violations());
+  }
+
+  private void workAtRandom(long seed) {
+    faultInjector.start();
+    corruption.start();
+    nodes.forEach(SimNode::pump);
+    world.log().watch();
+    clients.forEach(SimClient::goOn);
+    if (seed % 2 == 0) {
+      holder.goOn();
+    }
+    runUntil(LONGEST_RUN_NANOS, "the work was not done", workload::isExhausted);
+    faultInjector.end();
+    runUntil(loop.nowNanos() + TIME_TO_REST_NANOS, "the cluster did not come to rest", this::rests);
+    corruption.strikeAtRest();
+    runUntil(loop.nowNanos() + TIME_TO_REST_NANOS, "an idle node did not heal", this::rests);
+  }
+
+  private void follow(Aim aimed) {
+    nodes.forEach(SimNode::pump);
+    world.log().watch();
+    ScriptClock clock = new ScriptClock(world);
+    ScriptCluster cluster = new ScriptCluster(world, clock, faultInjector, corruption, drill);
+    AimedRun run = new AimedRun(cluster, workload, holder, random.split());
+    clock.play(
+        () -> {
+          run.setUp();
+          aimed.play(run);
+        });
+    journal.heal();
+    runUntil(loop.nowNanos() + TIME_TO_REST_NANOS, "the cluster did not come to rest", this::rests);
   }
 
   private void runUntil(long deadlineNanos, String otherwise, Condition condition) {

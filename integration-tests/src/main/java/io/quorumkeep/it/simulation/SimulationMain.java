@@ -31,6 +31,7 @@ public final class SimulationMain {
         --trace            with --seed: every step on standard output
         --disaster         short runs that lose all nodes and restore from the backup archive
         --records          also how many audit records there are of each operation
+        --aim NAME         follow a short script instead of a random plan; --aim list lists them
         --bug NAME         inject a bug that must be detected; --bug list lists them
         --help             this text
 
@@ -45,6 +46,7 @@ public final class SimulationMain {
   private final PrintStream news;
   private final Map<Fault, Long> faults = new EnumMap<>(Fault.class);
   private final Map<String, Long> recorded = new TreeMap<>();
+  private @Nullable Enum<?> aim;
   private long operations;
   private long answers;
   private long releases;
@@ -96,13 +98,17 @@ public final class SimulationMain {
             from = Long.parseLong(ends[0]);
             to = Long.parseLong(ends[ends.length - 1]);
           }
+          case "--aim" -> {
+            String name = value(args, ++i);
+            if (name.equals("list")) {
+              return list(disaster ? DisasterAim.values() : Aim.values());
+            }
+            aim = disaster ? DisasterAim.valueOf(name) : Aim.valueOf(name);
+          }
           case "--bug" -> {
             String name = value(args, ++i);
             if (name.equals("list")) {
-              for (Enum<?> each : bug.getDeclaringClass().getEnumConstants()) {
-                out.println(each);
-              }
-              return 0;
+              return list(bug.getDeclaringClass().getEnumConstants());
             }
             bug = disaster ? DisasterBug.valueOf(name) : SeededBug.valueOf(name);
           }
@@ -118,6 +124,13 @@ public final class SimulationMain {
       recorded.forEach((what, count) -> out.println(count + " " + what));
     }
     return status;
+  }
+
+  private int list(Enum<?>[] names) {
+    for (Enum<?> each : names) {
+      out.println(each);
+    }
+    return 0;
   }
 
   private static String value(String[] args, int at) {
@@ -141,8 +154,8 @@ public final class SimulationMain {
               pool.submit(
                   () ->
                       bug instanceof DisasterBug planted
-                          ? DisasterSimulation.run(seed, planted, trace)
-                          : Simulation.run(seed, (SeededBug) bug, trace)));
+                          ? DisasterSimulation.run(seed, (DisasterAim) aim, planted, trace)
+                          : Simulation.run(seed, (Aim) aim, (SeededBug) bug, trace)));
         }
         // In the order of the seeds, whichever was ready first.
         tell(running.remove().get(), bug, started);
@@ -165,7 +178,7 @@ public final class SimulationMain {
       news.println("seed " + result.seed() + ": " + violation);
     }
     if (!result.violations().isEmpty()) {
-      news.println("  to see every step: --seed " + result.seed() + " --trace" + withBug(bug));
+      news.println("  to see every step: --seed " + result.seed() + " --trace" + options(bug));
     }
     if (seeds % SEEDS_BETWEEN_NEWS == 0) {
       news.printf(
@@ -177,8 +190,9 @@ public final class SimulationMain {
     }
   }
 
-  private static String withBug(Enum<?> bug) {
+  private String options(Enum<?> bug) {
     return (bug instanceof DisasterBug ? " --disaster" : "")
+        + (aim == null ? "" : " --aim " + aim)
         + (bug.name().equals("NONE") ? "" : " --bug " + bug);
   }
 

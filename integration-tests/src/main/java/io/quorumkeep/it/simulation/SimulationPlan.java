@@ -108,6 +108,29 @@ record SimulationPlan(
         Map.of());
   }
 
+  /** For an aimed run. Its script sends the requests, and no fault strikes by chance. */
+  static SimulationPlan drawAimed(SeededRandom random, int levelsBehind, boolean erasesDaily) {
+    long never = Duration.ofDays(1).toNanos();
+    return new SimulationPlan(
+        /* nodes= */ 3,
+        /* clients= */ 0,
+        /* operations= */ 40,
+        /* keys= */ 1,
+        random.between(50_000L, 2_000_000L),
+        never,
+        never,
+        random.chance(500) ? 2 : 1_000,
+        new BatchSettings(64, 1 << 20, random.between(1, 4), 1_000, Duration.ofSeconds(5)),
+        /* outboxMaxRecords= */ Long.MAX_VALUE,
+        /* retainedRecords= */ 20,
+        Set.of(),
+        erasesDaily,
+        /* broad= */ true,
+        OperationRegistry.all().highestLevel() - levelsBehind,
+        null,
+        Map.of(SimOperation.RETRIEVE, 1));
+  }
+
   /** The names of all nodes. */
   List<PeerId> members() {
     return IntStream.rangeClosed(1, nodes).mapToObj(number -> new PeerId("n" + number)).toList();

@@ -4,6 +4,7 @@ package io.quorumkeep.it.simulation;
 import com.google.protobuf.Message;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class SimulationTrace {
   static final String SERVED = "served ";
 
+  /** Stands in place of the ID of an invariant when a script did not reach what it aims at. */
+  static final String MISSED = "MISSED";
+
   private final EventLoop loop;
   private final Set<Fault> enabled;
   private final SeededRandom random;
@@ -29,7 +33,9 @@ final class SimulationTrace {
   private final Map<Fault, Integer> injected = new EnumMap<>(Fault.class);
   private final List<String> violations = new ArrayList<>();
   private final Map<String, Integer> counts = new TreeMap<>();
+  private final Set<Fault> armed = EnumSet.noneOf(Fault.class);
   private boolean healed;
+  private int faults;
 
   SimulationTrace(
       EventLoop loop, Set<Fault> enabled, SeededRandom random, @Nullable Consumer<String> trace) {
@@ -41,15 +47,25 @@ final class SimulationTrace {
 
   /** Whether a fault happens now, with that chance if it is on. Counted if it does. */
   boolean strikes(Fault fault, int permille) {
-    if (healed || !enabled.contains(fault) || !random.chance(permille)) {
+    if (healed || !(armed.remove(fault) || (enabled.contains(fault) && random.chance(permille)))) {
       return false;
     }
     injected(fault);
     return true;
   }
 
+  /** The fault strikes once, at its next opportunity. */
+  void arm(Fault fault) {
+    armed.add(fault);
+  }
+
+  boolean isArmed(Fault fault) {
+    return armed.contains(fault);
+  }
+
   void injected(Fault fault) {
     injected.merge(fault, 1, Integer::sum);
+    faults++;
     note(() -> "fault " + fault);
   }
 
@@ -91,6 +107,15 @@ final class SimulationTrace {
   /** Counts a request that succeeded, by its type. */
   void served(Message request) {
     count(SERVED + request.getDescriptorForType().getName());
+  }
+
+  int countOf(String what) {
+    return counts.getOrDefault(what, 0);
+  }
+
+  /** How many faults have struck. */
+  int faults() {
+    return faults;
   }
 
   Map<String, Integer> counts() {

@@ -9,7 +9,8 @@
  * io.quorumkeep.it.simulation.SimLog} what consensus may do, {@link
  * io.quorumkeep.it.simulation.SimNode} how a node is put together, and {@link
  * io.quorumkeep.it.simulation.InvariantChecker} what must hold. {@link
- * io.quorumkeep.it.simulation.SeededBug} proves that it can fail. integration-tests/README.md
+ * io.quorumkeep.it.simulation.SeededBug} proves that it can fail, and each {@link
+ * io.quorumkeep.it.simulation.Aim} is a short run with a script. integration-tests/README.md
  * explains how to read a failing seed.
  */
 @NullMarked

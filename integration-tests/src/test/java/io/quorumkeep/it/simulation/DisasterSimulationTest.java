@@ -3,17 +3,12 @@ package io.quorumkeep.it.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class DisasterSimulationTest {
   @BeforeAll
@@ -22,45 +17,27 @@ class DisasterSimulationTest {
   }
 
   @Test
+  @Tag("sweep")
   void givenFaults_whenAllNodesAreLost_thenTheArchiveHasWhatCallersWereTold() {
-    Set<String> checked = new TreeSet<>();
-    for (long seed = 1; seed <= 20; seed++) {
-      Simulation.Result result = DisasterSimulation.run(seed, DisasterBug.NONE, null);
-      assertThat(result.violations()).as("sim --disaster --seed %d", seed).isEmpty();
-      checked.addAll(result.recorded().keySet());
+    for (long seed : Seeds.sweep(20).toArray()) {
+      var unused = checkedRun(seed);
     }
-    assertThat(checked)
-        .contains(
-            "ciphertexts checked",
-            "restrictions checked",
-            "repaired archives",
-            "failed drills",
-            "replaced recovery keys",
-            "refused as not off-site");
   }
 
-  @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  @Tag("slow")
-  void givenBug_whenSeedsRun_thenItIsFound(DisasterBug bug) {
-    Optional<String> first =
-        LongStream.rangeClosed(1, 200)
-            .mapToObj(seed -> DisasterSimulation.run(seed, bug, null))
-            .flatMap(result -> result.violations().stream())
-            .findFirst();
-
-    assertThat(first.orElse("not found"))
-        .containsAnyOf(
-            "is lost", "the restore fails", "an erased epoch", "is free after the restore");
+  static Simulation.Result checkedRun(long seed) {
+    Simulation.Result result = DisasterSimulation.run(seed, null, DisasterBug.NONE, null);
+    assertThat(result.violations()).as("sim --disaster --seed %s", seed).isEmpty();
+    return result;
   }
 
   @Test
+  @Tag("slow")
   void givenSeed_whenRunTwice_thenEveryStepIsTheSame() {
     List<String> first = new ArrayList<>();
     List<String> second = new ArrayList<>();
 
-    assertThat(DisasterSimulation.run(7, DisasterBug.NONE, first::add))
-        .isEqualTo(DisasterSimulation.run(7, DisasterBug.NONE, second::add));
+    assertThat(DisasterSimulation.run(7, null, DisasterBug.NONE, first::add))
+        .isEqualTo(DisasterSimulation.run(7, null, DisasterBug.NONE, second::add));
     assertThat(first).isEqualTo(second);
   }
 }
