@@ -14,9 +14,10 @@ folder_of() { printf '%s/%s' "$job_folders" "${1//[ \/]/-}"; }
 # The kind decides when a job runs, and beside which others:
 #   source    first, because it needs no build, or replaces it
 #   build     next and alone: it builds, and tests what it has built
-#   alone     with nothing beside it, because it measures time or needs the whole machine
+#   unit      two at a time, and not beside clusters, whose many threads would make its calls time out
 #   cluster   two at a time
-#   compute   at a lower priority, in the CPU time that the clusters leave
+#   compute   beside the clusters, at a lower priority
+#   alone     last, and with nothing beside it, because it measures time or needs the whole machine
 plan_jobs() { # PART KIND JOB …
   local job known
   for job in "${@:3}"; do

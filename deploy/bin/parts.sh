@@ -10,9 +10,8 @@ plan_part() { # PART
     static) plan_jobs static source static lint siem ;;
     first) plan_jobs first build first ;;
     unit)
-      plan_jobs unit cluster "slow_tests raft"
-      for each in node integration-tests $(list_modules); do
-        ! has_slow_tests "$each" || plan_jobs unit compute "slow_tests $each"
+      for each in raft node integration-tests client/cli $(list_modules); do
+        ! has_slow_tests "$each" || plan_jobs unit unit "slow_tests $each"
       done
       ;;
     interop) plan_jobs interop cluster clients ;;
