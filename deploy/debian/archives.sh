@@ -8,12 +8,17 @@ java_id() {
   { readlink -f "$JAVA_HOME" && cat "$JAVA_HOME/release"; } 2>/dev/null | cksum | tr ' ' -
 }
 
+# Java detects changed bytes, but may crash on an archive that is cut off. So its size is kept beside it.
+is_whole() { # ARCHIVE
+  [ -s "$1" ] && [ -f "$1.size" ] && [ "$(wc -c <"$1")" = "$(cat "$1.size")" ]
+}
+
 # Prints the flags for the archive of this Java, if there is one. They go after common.flags.
 archive_flags() { # node|client
   stem=$cache/$(java_id)/$1
-  if [ -s "$stem-unsigned.jsa" ]; then
+  if is_whole "$stem-unsigned.jsa"; then
     echo "@$home/unsigned.flags @$home/archive.flags -XX:SharedArchiveFile=$stem-unsigned.jsa"
-  elif [ -s "$stem.jsa" ]; then
+  elif is_whole "$stem.jsa"; then
     echo "@$home/archive.flags -XX:SharedArchiveFile=$stem.jsa"
   fi
 }

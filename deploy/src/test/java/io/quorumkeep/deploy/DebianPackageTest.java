@@ -160,13 +160,13 @@ class DebianPackageTest {
         echo damage | dd of="$archive" bs=1M seek=1 conv=notrunc status=none
         look
         truncate -s 1M "$archive"
-        look
+        echo "flags:$(archive_flags client)"
         "$home/archive-classes" 2>&1 | cut -d ' ' -f 3
         look
         """;
 
     assertThat(output(script).lines())
-        .containsExactly("with", "without", "without", "client's", "with");
+        .containsExactly("with", "without", "flags:", "client's", "with");
   }
 
   /** What a script prints after the first installation. */
