@@ -269,7 +269,8 @@ run_tool() {
 
 # Runs a main class of deploy/dev. These mostly wait for other processes.
 run_dev() {
-  local jars=("$root"/deploy/dev/target/{quorumkeep-dev-*,lib/*}.jar)
+  # Bash 3.2 would expand braces here into two assignments.
+  local jars=("$root"/deploy/dev/target/quorumkeep-dev-*.jar "$root"/deploy/dev/target/lib/*.jar)
   exec "$JAVA_HOME/bin/java" -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
     -cp "$(IFS=: && printf '%s' "${jars[*]}")" "$@"
 }

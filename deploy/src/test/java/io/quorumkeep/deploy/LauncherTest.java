@@ -226,6 +226,7 @@ class LauncherTest {
 
     Path documented = home.resolve("project/integration-tests/target/lib/client.jar");
     assertThat(documented.toRealPath()).isEqualTo(jar);
+    assertThat(machine.calls()).last(STRING).contains(":" + jar + " ");
   }
 
   @Test
