@@ -17,5 +17,8 @@ public final class Patience implements BeforeAllCallback {
   @Override
   public void beforeAll(ExtensionContext context) {
     Awaitility.setDefaultTimeout(LIMIT);
+    // Awaitility's handler is global, so one test would fail for a thread of another. Ratis ends
+    // some threads with an exception when a server stops.
+    Awaitility.doNotCatchUncaughtExceptionsByDefault();
   }
 }

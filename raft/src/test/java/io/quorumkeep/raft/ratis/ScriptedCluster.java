@@ -257,7 +257,6 @@ final class ScriptedCluster implements AutoCloseable {
   void await(String what, Callable<Boolean> condition) {
     try {
       Awaitility.await()
-          .dontCatchUncaughtExceptions()
           .pollInSameThread()
           .pollDelay(Duration.ZERO)
           .pollInterval(POLL)

@@ -86,8 +86,7 @@ final class ScriptedServer implements AutoCloseable {
     return Awaitility.await()
         .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(5))
-        .dontCatchUncaughtExceptions();
+        .pollInterval(Duration.ofMillis(5));
   }
 
   /** Takes effect at the next start. */
