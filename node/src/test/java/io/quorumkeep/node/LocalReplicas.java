@@ -38,6 +38,7 @@ import io.quorumkeep.raft.config.RaftSettings;
 import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.raft.ratis.RatisNode;
 import io.quorumkeep.raft.testing.TestCluster;
+import io.quorumkeep.testing.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -215,7 +216,7 @@ final class LocalReplicas implements AutoCloseable {
                 List::of),
             ReplicaSettings.rulesOfThisBuild(),
             new ClusterStateMachine.Capacity(20_000, 64 << 20),
-            new BatchSettings(1024, 2 << 20, 2, 16_384, Duration.ofSeconds(10)),
+            new BatchSettings(1024, 2 << 20, 2, 16_384, Patience.LIMIT),
             facts -> new AuditBacklogLimit(facts, Long.MAX_VALUE),
             ScanLimits.DEFAULT,
             erasesDaily,

@@ -190,7 +190,7 @@ class CoalescingTest {
   @Tag("slow")
   void givenBatchThatHangs_whenOneItemHasAShortDeadline_thenOnlyThatOneFails() {
     cluster.node(0).hang("BatchRetrieveKeys").hang("RetrieveKey");
-    QuorumkeepClient impatient = client.withDeadline(Duration.ofSeconds(1));
+    QuorumkeepClient impatient = client.withDeadline(FakeCluster.SHORT_DEADLINE);
 
     List<CompletableFuture<RetrievedKey>> keys =
         gather(i -> (i == CALLS - 2 ? impatient : client).retrieveAsync("pay/card"));
@@ -350,7 +350,7 @@ class CoalescingTest {
               .nodes("127.0.0.1:" + silent.getLocalPort())
               .retrieveDeadline(LONG)
               .build();
-      QuorumkeepClient impatient = client.withDeadline(Duration.ofSeconds(1));
+      QuorumkeepClient impatient = client.withDeadline(FakeCluster.SHORT_DEADLINE);
 
       List<CompletableFuture<RetrievedKey>> keys =
           gather(i -> (i == CALLS - 2 ? impatient : client).retrieveAsync("pay/card"));

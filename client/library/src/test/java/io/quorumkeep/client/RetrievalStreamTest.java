@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client;
 
+import static io.quorumkeep.client.fake.FakeCluster.SHORT_DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
@@ -9,11 +10,9 @@ import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.client.fake.FakeNode;
 import io.quorumkeep.client.fake.FakeResponses;
-import io.quorumkeep.client.fake.ShortDeadline;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -157,37 +156,29 @@ class RetrievalStreamTest {
   void givenNodeThatHangs_whenStreamed_thenAnotherNodeAnswersWithinTheDeadline() {
     FakeNode hung = cluster.node(2).hang(METHOD);
 
-    ShortDeadline.startingAt(
-        Duration.ofSeconds(1),
-        deadline -> {
-          cluster.nodes().forEach(FakeNode::forgetRequests);
-          try (RetrievalStream stream = client.withDeadline(deadline).openRetrievalStream()) {
-            for (int i = 0; i < 3; i++) {
-              assertThat(stream.retrieve(CARD)).succeedsWithin(FakeCluster.PATIENCE);
-            }
-          }
-          assertThat(hung.requests(BatchRetrieveKeysRequest.class)).isNotEmpty();
-        });
+    try (RetrievalStream stream = client.withDeadline(SHORT_DEADLINE).openRetrievalStream()) {
+      for (int i = 0; i < 3; i++) {
+        assertThat(stream.retrieve(CARD)).succeedsWithin(FakeCluster.PATIENCE);
+      }
+    }
+    assertThat(hung.requests(BatchRetrieveKeysRequest.class)).isNotEmpty();
   }
 
   @Test
+  @Tag("slow")
   void givenNoAnswer_whenTheDeadlinePasses_thenTheRequestFailsAndItsOutcomeIsUnknown() {
     cluster.onAll(METHOD, batch -> Optional.empty());
 
-    ShortDeadline.startingAt(
-        Duration.ofMillis(300),
-        deadline -> {
-          try (RetrievalStream stream = client.withDeadline(deadline).openRetrievalStream()) {
+    try (RetrievalStream stream = client.withDeadline(SHORT_DEADLINE).openRetrievalStream()) {
 
-            assertThat(stream.retrieve(CARD))
-                .failsWithin(FakeCluster.PATIENCE)
-                .withThrowableThat()
-                .havingCause()
-                .isInstanceOfSatisfying(
-                    QuorumkeepException.DeadlineExceeded.class,
-                    failure -> assertThat(failure.outcomeUnknown()).isTrue());
-          }
-        });
+      assertThat(stream.retrieve(CARD))
+          .failsWithin(FakeCluster.PATIENCE)
+          .withThrowableThat()
+          .havingCause()
+          .isInstanceOfSatisfying(
+              QuorumkeepException.DeadlineExceeded.class,
+              failure -> assertThat(failure.outcomeUnknown()).isTrue());
+    }
   }
 
   @Test

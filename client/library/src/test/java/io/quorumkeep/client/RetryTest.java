@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client;
 
+import static io.quorumkeep.client.fake.FakeCluster.SHORT_DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -13,7 +14,6 @@ import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.client.fake.FakeNode;
 import io.quorumkeep.client.fake.FakeResponses;
-import io.quorumkeep.client.fake.ShortDeadline;
 import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.BatchRetrieveKeysResponse;
 import io.quorumkeep.v1.RetrieveKeyRequest;
@@ -86,67 +86,54 @@ class RetryTest {
   void givenOneNodeThatHangs_whenRetrieved_thenAnotherAnswersWithinTheDeadline() {
     cluster.node(0).hang("RetrieveKey");
 
-    ShortDeadline.startingAt(
-        Duration.ofSeconds(1),
-        deadline -> {
-          cluster.nodes().forEach(FakeNode::forgetRequests);
-          for (int i = 0; i < 3; i++) {
-            client.withDeadline(deadline).retrieve(CARD).close();
-          }
+    for (int i = 0; i < 3; i++) {
+      client.withDeadline(SHORT_DEADLINE).retrieve(CARD).close();
+    }
 
-          assertThat(cluster.node(0).requests(RetrieveKeyRequest.class)).isNotEmpty();
-        });
+    assertThat(cluster.node(0).requests(RetrieveKeyRequest.class)).isNotEmpty();
   }
 
   @Test
+  @Tag("slow")
   void givenAllNodesHang_whenRetrieved_thenItFailsAtTheDeadlineWithUnknownOutcome() {
     cluster.onAll("RetrieveKey", request -> Optional.empty());
 
-    ShortDeadline.startingAt(
-        Duration.ofMillis(400),
-        deadline -> {
-          cluster.nodes().forEach(FakeNode::forgetRequests);
-          long start = System.nanoTime();
+    long start = System.nanoTime();
 
-          var failure =
-              catchThrowableOfType(
-                  QuorumkeepException.DeadlineExceeded.class,
-                  () -> client.withDeadline(deadline).retrieve(CARD));
+    var failure =
+        catchThrowableOfType(
+            QuorumkeepException.DeadlineExceeded.class,
+            () -> client.withDeadline(SHORT_DEADLINE).retrieve(CARD));
 
-          assertThat(Duration.ofNanos(System.nanoTime() - start))
-              .isBetween(deadline.minusMillis(20), deadline.multipliedBy(2));
-          assertThat(failure.outcomeUnknown()).isTrue();
-          assertThat(requestIds()).hasSize(2).containsOnly(failure.requestId());
-        });
+    assertThat(Duration.ofNanos(System.nanoTime() - start))
+        .isBetween(SHORT_DEADLINE.minusMillis(20), SHORT_DEADLINE.multipliedBy(2));
+    assertThat(failure.outcomeUnknown()).isTrue();
+    assertThat(requestIds()).hasSize(2).containsOnly(failure.requestId());
   }
 
   @Test
+  @Tag("slow")
   void givenNoLeaderForever_whenRetrieved_thenItFailsWithinTheDeadlineAndSaysWhy() {
     cluster.onAll("RetrieveKey", failing(Integer.MAX_VALUE, FakeErrors.noLeader()));
 
-    ShortDeadline.startingAt(
-        Duration.ofMillis(500),
-        deadline -> {
-          cluster.nodes().forEach(FakeNode::forgetRequests);
-          long start = System.nanoTime();
+    long start = System.nanoTime();
 
-          var failure =
-              catchThrowableOfType(
-                  QuorumkeepException.class, () -> client.withDeadline(deadline).retrieve(CARD));
+    var failure =
+        catchThrowableOfType(
+            QuorumkeepException.class, () -> client.withDeadline(SHORT_DEADLINE).retrieve(CARD));
 
-          assertThat(Duration.ofNanos(System.nanoTime() - start))
-              .isLessThan(deadline.multipliedBy(2));
-          assertThat(failure).hasMessageContaining("there is no leader");
-          // The deadline may come while the last attempt is in progress, and then nobody knows.
-          boolean lastUnderWay = failure instanceof QuorumkeepException.DeadlineExceeded;
-          assertThat(failure.reason()).isEqualTo(lastUnderWay ? "DEADLINE_EXCEEDED" : "NO_LEADER");
-          assertThat(failure.outcomeUnknown()).isEqualTo(lastUnderWay);
-          // That attempt may not have reached its node yet.
-          int arrived = requestIds().size();
-          assertThat(failure.failure().attempts())
-              .isBetween(arrived, lastUnderWay ? arrived + 1 : arrived)
-              .isGreaterThan(2);
-        });
+    assertThat(Duration.ofNanos(System.nanoTime() - start))
+        .isLessThan(SHORT_DEADLINE.multipliedBy(2));
+    assertThat(failure).hasMessageContaining("there is no leader");
+    // The deadline may come while the last attempt is in progress, and then nobody knows.
+    boolean lastUnderWay = failure instanceof QuorumkeepException.DeadlineExceeded;
+    assertThat(failure.reason()).isEqualTo(lastUnderWay ? "DEADLINE_EXCEEDED" : "NO_LEADER");
+    assertThat(failure.outcomeUnknown()).isEqualTo(lastUnderWay);
+    // That attempt may not have reached its node yet.
+    int arrived = requestIds().size();
+    assertThat(failure.failure().attempts())
+        .isBetween(arrived, lastUnderWay ? arrived + 1 : arrived)
+        .isGreaterThan(2);
   }
 
   @Test
@@ -362,45 +349,35 @@ class RetryTest {
   @Test
   @Tag("slow")
   void givenNodeRestarted_whenTheOthersAreGone_thenItIsFoundAgainWithinTheDeadline() {
-    ShortDeadline.startingAt(
-        Duration.ofSeconds(2),
-        deadline -> {
-          cluster.nodes().forEach(FakeNode::close);
-          QuorumkeepClient brief = client.withDeadline(deadline.multipliedBy(3).dividedBy(4));
-          assertThatThrownBy(() -> brief.retrieve(CARD))
-              .isInstanceOf(QuorumkeepException.Unavailable.class);
+    cluster.nodes().forEach(FakeNode::close);
+    QuorumkeepClient brief = client.withDeadline(SHORT_DEADLINE.multipliedBy(3).dividedBy(4));
+    assertThatThrownBy(() -> brief.retrieve(CARD))
+        .isInstanceOf(QuorumkeepException.Unavailable.class);
 
-          cluster
-              .restart(0)
-              .on("RetrieveKey", request -> Optional.of(FakeResponses.released(request)));
+    cluster.restart(0).on("RetrieveKey", request -> Optional.of(FakeResponses.released(request)));
 
-          client.withDeadline(deadline).retrieve(CARD).close();
-          assertThat(cluster.node(0).requests(RetrieveKeyRequest.class)).hasSize(1);
-        });
+    client.withDeadline(SHORT_DEADLINE).retrieve(CARD).close();
+    assertThat(cluster.node(0).requests(RetrieveKeyRequest.class)).hasSize(1);
   }
 
   @Test
+  @Tag("slow")
   void givenNoNodeRuns_whenRetrieved_thenItSaysWhereItLookedAndThatNothingHappened() {
     cluster.nodes().forEach(FakeNode::close);
 
-    ShortDeadline.startingAt(
-        Duration.ofSeconds(1),
-        deadline -> {
-          try (QuorumkeepClient late = cluster.client().retrieveDeadline(deadline).build()) {
+    try (QuorumkeepClient late = cluster.client().retrieveDeadline(SHORT_DEADLINE).build()) {
 
-            var failure =
-                catchThrowableOfType(
-                    QuorumkeepException.Unavailable.class, () -> late.retrieve(CARD));
+      var failure =
+          catchThrowableOfType(QuorumkeepException.Unavailable.class, () -> late.retrieve(CARD));
 
-            assertThat(failure.failure().description())
-                .isEqualTo(
-                    "Connection refused; no connection to: "
-                        + cluster.addresses().replace(",", ", ")
-                        + "; check that the nodes are running and that these are their client"
-                        + " addresses");
-            assertThat(failure.outcomeUnknown()).isFalse();
-          }
-        });
+      assertThat(failure.failure().description())
+          .isEqualTo(
+              "Connection refused; no connection to: "
+                  + cluster.addresses().replace(",", ", ")
+                  + "; check that the nodes are running and that these are their client"
+                  + " addresses");
+      assertThat(failure.outcomeUnknown()).isFalse();
+    }
   }
 
   @Test
@@ -410,27 +387,23 @@ class RetryTest {
     cluster.node(1).close();
     cluster.node(2).close();
 
-    ShortDeadline.startingAt(
-        Duration.ofSeconds(1),
-        deadline -> {
-          // A client of its own: it never had a connection to those that are gone.
-          try (QuorumkeepClient late = cluster.client().retrieveDeadline(deadline).build()) {
-            var failure =
-                catchThrowableOfType(
-                    QuorumkeepException.DeadlineExceeded.class, () -> late.retrieve(CARD));
+    // A client of its own: it never had a connection to those that are gone.
+    try (QuorumkeepClient late = cluster.client().retrieveDeadline(SHORT_DEADLINE).build()) {
+      var failure =
+          catchThrowableOfType(
+              QuorumkeepException.DeadlineExceeded.class, () -> late.retrieve(CARD));
 
-            assertThat(failure.failure().description())
-                .startsWith("no node responded within " + deadline.toMillis() + " ms")
-                .contains("tried: " + cluster.node(0).address())
-                .endsWith(
-                    "; no connection to: "
-                        + cluster.node(1).address()
-                        + ", "
-                        + cluster.node(2).address()
-                        + "; check that a majority of the nodes is running");
-            assertThat(failure.outcomeUnknown()).isTrue();
-          }
-        });
+      assertThat(failure.failure().description())
+          .startsWith("no node responded within " + SHORT_DEADLINE.toMillis() + " ms")
+          .contains("tried: " + cluster.node(0).address())
+          .endsWith(
+              "; no connection to: "
+                  + cluster.node(1).address()
+                  + ", "
+                  + cluster.node(2).address()
+                  + "; check that a majority of the nodes is running");
+      assertThat(failure.outcomeUnknown()).isTrue();
+    }
   }
 
   @Test

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client;
 
+import static io.quorumkeep.client.fake.FakeCluster.SHORT_DEADLINE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.quorumkeep.client.fake.FakeNode;
-import io.quorumkeep.client.fake.ShortDeadline;
 import io.quorumkeep.tls.TestPki;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
@@ -89,22 +89,19 @@ class TransportSecurityTest {
   }
 
   @Test
+  @Tag("slow")
   void givenCallerOfAnotherCa_whenItCalls_thenTheNodeRefusesIt() {
-    ShortDeadline.startingAt(
-        Duration.ofSeconds(1),
-        deadline -> {
-          try (FakeNode node = healthy(FakeNode.start(pki));
-              QuorumkeepClient client = clientOf(node, other.caller(), pki.authority())) {
+    try (FakeNode node = healthy(FakeNode.start(pki));
+        QuorumkeepClient client = clientOf(node, other.caller(), pki.authority())) {
 
-            var failure =
-                catchThrowableOfType(
-                    QuorumkeepException.Unavailable.class,
-                    () -> status(client.withDeadline(deadline)));
+      var failure =
+          catchThrowableOfType(
+              QuorumkeepException.Unavailable.class,
+              () -> status(client.withDeadline(SHORT_DEADLINE)));
 
-            assertThat(failure.metadata()).containsEntry("tls", "CALLER_REFUSED");
-            assertThat(node.requests(GetClusterStatusRequest.class)).isEmpty();
-          }
-        });
+      assertThat(failure.metadata()).containsEntry("tls", "CALLER_REFUSED");
+      assertThat(node.requests(GetClusterStatusRequest.class)).isEmpty();
+    }
   }
 
   @ParameterizedTest

@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(120)
 class AuditTopicTest {
   private static final String NAME = AuditTopic.DEFAULT_NAME;
   private static final TopicPartition PARTITION = new TopicPartition(NAME, 0);

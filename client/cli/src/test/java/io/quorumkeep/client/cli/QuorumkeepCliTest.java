@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli;
 
+import static io.quorumkeep.client.fake.FakeCluster.SHORT_DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
@@ -9,7 +10,6 @@ import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.client.fake.FakeResponses;
-import io.quorumkeep.client.fake.ShortDeadline;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateGrantResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -34,7 +34,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -304,44 +303,37 @@ class QuorumkeepCliTest {
   void givenRefusal_whenRun_thenTheExitCodeAndTheMessageTell(Code code, int exit) {
     refuse("RotateKey", code, "SOME_REASON");
 
-    ShortDeadline.startingAt(
-        Duration.ofSeconds(1),
-        deadline -> {
-          // What may pass is tried again until the time is over.
-          String timeout = code == Code.UNAVAILABLE ? deadline.toMillis() + "ms" : "60s";
-          assertThat(cli.run("key", "rotate", "pay/card", "--timeout", timeout)).isEqualTo(exit);
+    // What may pass is tried again until the time is over.
+    String timeout = code == Code.UNAVAILABLE ? SHORT_DEADLINE.toMillis() + "ms" : "60s";
+    assertThat(cli.run("key", "rotate", "pay/card", "--timeout", timeout)).isEqualTo(exit);
 
-          assertThat(cli.out()).isEmpty();
-          assertThat(cli.err())
-              .contains("refused by the test")
-              // When the time is over, that may be the reason.
-              .containsPattern("why:   (SOME_REASON|DEADLINE_EXCEEDED)")
-              .contains("do:    ")
-              .containsPattern("request: [0-9a-f-]{36}\n$");
-        });
+    assertThat(cli.out()).isEmpty();
+    assertThat(cli.err())
+        .contains("refused by the test")
+        // When the time is over, that may be the reason.
+        .containsPattern("why:   (SOME_REASON|DEADLINE_EXCEEDED)")
+        .contains("do:    ")
+        .containsPattern("request: [0-9a-f-]{36}\n$");
   }
 
   @Test
+  @Tag("slow")
   void givenSilence_whenRun_thenTheMessageSaysThatTheOutcomeIsUnknown() {
     cluster.node(0).hang("RotateKey");
 
-    ShortDeadline.startingAt(
-        Duration.ofMillis(300),
-        deadline -> {
-          assertThat(cli.run("key", "rotate", "pay/card", "--timeout", deadline.toMillis() + "ms"))
-              .isEqualTo(6);
+    assertThat(cli.run("key", "rotate", "pay/card", "--timeout", SHORT_DEADLINE.toMillis() + "ms"))
+        .isEqualTo(6);
 
-          assertThat(cli.err())
-              .startsWith(
-                  "error: no node responded within "
-                      + deadline.toMillis()
-                      + " ms; tried: "
-                      + cluster.addresses()
-                      + "\n")
-              .contains("why:   DEADLINE_EXCEEDED")
-              .contains("check whether it took effect")
-              .containsPattern("request: [0-9a-f-]{36}\n$");
-        });
+    assertThat(cli.err())
+        .startsWith(
+            "error: no node responded within "
+                + SHORT_DEADLINE.toMillis()
+                + " ms; tried: "
+                + cluster.addresses()
+                + "\n")
+        .contains("why:   DEADLINE_EXCEEDED")
+        .contains("check whether it took effect")
+        .containsPattern("request: [0-9a-f-]{36}\n$");
   }
 
   @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.admin;
 
+import static io.quorumkeep.client.fake.FakeCluster.SHORT_DEADLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,7 +17,6 @@ import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.client.fake.FakeNode;
 import io.quorumkeep.client.fake.FakeResponses;
-import io.quorumkeep.client.fake.ShortDeadline;
 import io.quorumkeep.v1.BatchCreateKeysRequest;
 import io.quorumkeep.v1.BatchCreateKeysResponse;
 import io.quorumkeep.v1.CreateKeyRequest;
@@ -30,7 +30,6 @@ import io.quorumkeep.v1.RotateKeyRequest;
 import io.quorumkeep.v1.RotateKeyResponse;
 import io.quorumkeep.v1.StreamRetrieveKeysRequest;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -181,29 +180,25 @@ class QuorumkeepAdminTest {
   void givenNodesThatSayNothing_whenCalled_thenOnlyAChangeMayHaveTakenEffect() {
     cluster.nodes().forEach(node -> node.hang("RotateKey").hang("GetKey"));
 
-    ShortDeadline.startingAt(
-        Duration.ofSeconds(1),
-        deadline -> {
-          QuorumkeepAdmin hasty = admin.withDeadline(deadline);
+    QuorumkeepAdmin hasty = admin.withDeadline(SHORT_DEADLINE);
 
-          var change =
-              catchThrowableOfType(
-                  QuorumkeepException.DeadlineExceeded.class, () -> hasty.rotateKey(ROTATION));
-          var read =
-              catchThrowableOfType(
-                  QuorumkeepException.DeadlineExceeded.class,
-                  () -> hasty.getKey(GetKeyRequest.newBuilder().setName(CARD).build()));
+    var change =
+        catchThrowableOfType(
+            QuorumkeepException.DeadlineExceeded.class, () -> hasty.rotateKey(ROTATION));
+    var read =
+        catchThrowableOfType(
+            QuorumkeepException.DeadlineExceeded.class,
+            () -> hasty.getKey(GetKeyRequest.newBuilder().setName(CARD).build()));
 
-          assertThat(change.outcomeUnknown()).isTrue();
-          assertThat(requestIds()).contains(change.requestId());
-          assertThat(read.outcomeUnknown()).isFalse();
-          assertThat(read.requestId()).isEmpty();
-          assertThat(read)
-              .hasMessageContaining(
-                  "no node responded within " + deadline.toMillis() + " ms; tried: ")
-              .hasMessageContaining(cluster.node(0).address())
-              .hasMessageContaining(cluster.node(1).address());
-        });
+    assertThat(change.outcomeUnknown()).isTrue();
+    assertThat(requestIds()).contains(change.requestId());
+    assertThat(read.outcomeUnknown()).isFalse();
+    assertThat(read.requestId()).isEmpty();
+    assertThat(read)
+        .hasMessageContaining(
+            "no node responded within " + SHORT_DEADLINE.toMillis() + " ms; tried: ")
+        .hasMessageContaining(cluster.node(0).address())
+        .hasMessageContaining(cluster.node(1).address());
   }
 
   @Test

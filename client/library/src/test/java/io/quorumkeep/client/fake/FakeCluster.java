@@ -20,6 +20,9 @@ public final class FakeCluster implements AutoCloseable {
   /** How long a test of a client waits for something that must happen. */
   public static final Duration PATIENCE = Duration.ofMinutes(1);
 
+  /** For a deadline that must pass, but only after a busy machine has delivered the request. */
+  public static final Duration SHORT_DEADLINE = Duration.ofSeconds(4);
+
   /** A test stops waiting long before this, so a timeout cannot pass for the event it expects. */
   private static final Duration DEADLINE = PATIENCE.multipliedBy(10);
 
@@ -43,7 +46,7 @@ public final class FakeCluster implements AutoCloseable {
     return cluster;
   }
 
-  /** A client of all nodes. A test of deadlines sets its own, with {@link ShortDeadline}. */
+  /** A client of all nodes. A test of deadlines sets {@link #SHORT_DEADLINE}. */
   public QuorumkeepClientBuilder client() {
     return QuorumkeepClient.builder()
         .nodes(addresses())

@@ -21,12 +21,12 @@ import io.grpc.protobuf.StatusProto;
 import io.quorumkeep.node.SingleNode;
 import io.quorumkeep.node.crypto.bc.CertifiedKey;
 import io.quorumkeep.node.transport.netty.CallObserver;
+import io.quorumkeep.testing.Patience;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
 /** A node with its client plane on a loopback port, and clients of it. */
 public final class ApiFixture implements AutoCloseable {
   private static final int SMALL_WINDOW = 64 << 10;
-  static final Duration LONGEST_CALL = Duration.ofSeconds(10);
 
   private final TestPki pki = new TestPki();
   private final Path directory;
@@ -57,7 +56,7 @@ public final class ApiFixture implements AutoCloseable {
       throw new java.io.UncheckedIOException(e);
     }
     this.node = node;
-    this.services = GrpcServices.of(node.gateway(), LONGEST_CALL);
+    this.services = GrpcServices.of(node.gateway(), Patience.LIMIT);
     this.server =
         new GrpcServer(
             GrpcServerSettings.of(

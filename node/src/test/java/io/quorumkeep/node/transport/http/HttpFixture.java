@@ -11,6 +11,7 @@ import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.server.setup.HttpApiFactory;
 import io.quorumkeep.node.transport.grpc.TestPki;
 import io.quorumkeep.node.transport.netty.CallObserver;
+import io.quorumkeep.testing.Patience;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -27,7 +28,7 @@ import javax.net.ssl.SSLContext;
 /** A node in this process with its HTTP plane on a loopback port, and clients of it. */
 public final class HttpFixture implements AutoCloseable {
   static final int MAX_BODY = 512 << 10;
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Patience.LIMIT;
 
   private final TestPki pki = new TestPki();
   private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
