@@ -17,12 +17,13 @@ import io.quorumkeep.node.server.setup.ResourceStack;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs a node in the JVM of a test. Unlike an {@link EmbeddedNode}, it takes an existing
  * configuration and data directory, and it can have peers. It has no operations port, and does not
- * heal.
+ * heal. It skips the self-tests of algorithms, which each node in this JVM would repeat.
  */
 public final class InProcessNode implements AutoCloseable {
   private final CompletableFuture<Void> halted = new CompletableFuture<>();
@@ -51,6 +52,7 @@ public final class InProcessNode implements AutoCloseable {
                   new Quarantine(data),
                   new ShiftedTime(ahead),
                   Argon2Cost.RECOMMENDED,
+                  /* selfTested= */ List.of(),
                   /* embedded= */ false));
     } catch (RuntimeException e) {
       try (resources) {

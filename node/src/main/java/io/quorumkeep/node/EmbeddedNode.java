@@ -8,6 +8,7 @@ import io.quorumkeep.node.cluster.healing.HealJournal;
 import io.quorumkeep.node.cluster.healing.Quarantine;
 import io.quorumkeep.node.crypto.Argon2Cost;
 import io.quorumkeep.node.crypto.SystemEntropy;
+import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
 import io.quorumkeep.node.crypto.bc.CertificateDirectory;
 import io.quorumkeep.node.crypto.bc.DevelopmentPki;
 import io.quorumkeep.node.domain.key.KeyDeadline;
@@ -115,6 +116,7 @@ public final class EmbeddedNode implements AutoCloseable {
                   new Quarantine(data),
                   new ClockTime(clock),
                   Argon2Cost.LOWEST,
+                  SchemeRegistry.all(),
                   /* embedded= */ true));
       await("the node is not ready", () -> whyNotReady(started));
       node = started;

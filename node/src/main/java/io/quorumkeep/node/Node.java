@@ -20,7 +20,7 @@ import io.quorumkeep.node.crypto.SelfTest;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.algorithm.AlgorithmSelfTest;
 import io.quorumkeep.node.crypto.algorithm.BackgroundSelfTest;
-import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
+import io.quorumkeep.node.crypto.algorithm.Scheme;
 import io.quorumkeep.node.crypto.bc.CmsEscrowSealer;
 import io.quorumkeep.node.crypto.bc.RecoveryCertificates;
 import io.quorumkeep.node.keys.kms.KmsSealMonitor;
@@ -119,6 +119,7 @@ public final class Node implements AutoCloseable {
    * What the {@link NodeSupervisor} or an {@link EmbeddedNode} provides.
    *
    * @param resources receives all that the node opens, so that a failed startup can be undone
+   * @param selfTested the schemes that must pass a self-test before their first use
    * @param embedded the node is a guest in the JVM of a test, and never has peers
    */
   record Context(
@@ -128,6 +129,7 @@ public final class Node implements AutoCloseable {
       Quarantine quarantine,
       TimeSource time,
       Argon2Cost passphraseCost,
+      List<Scheme> selfTested,
       boolean embedded) {}
 
   private Node(NodeConfig config, Context context) {
@@ -467,9 +469,9 @@ public final class Node implements AutoCloseable {
         config.raft().maxClockOffset());
   }
 
-  private static AlgorithmSelfTest selfTest(EpochKeyring keyring, EntropySource entropy) {
+  private AlgorithmSelfTest selfTest(EpochKeyring keyring, EntropySource entropy) {
     return new AlgorithmSelfTest(
-        SchemeRegistry.all(),
+        context.selfTested(),
         entropy,
         failure -> keyring.lockUntilRestart(failure + " on this node"));
   }

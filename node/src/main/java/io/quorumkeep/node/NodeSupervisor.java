@@ -6,6 +6,7 @@ import io.quorumkeep.node.cluster.healing.HealJournal;
 import io.quorumkeep.node.cluster.healing.Quarantine;
 import io.quorumkeep.node.cluster.healing.ReplicaFault;
 import io.quorumkeep.node.crypto.Argon2Cost;
+import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.runtime.time.SystemTime;
 import io.quorumkeep.node.server.observability.HealthCheck;
@@ -112,6 +113,7 @@ public final class NodeSupervisor {
               quarantine,
               new SystemTime(),
               Argon2Cost.RECOMMENDED,
+              SchemeRegistry.all(),
               /* embedded= */ false);
       Node started = Node.start(config, context);
       node = started;
