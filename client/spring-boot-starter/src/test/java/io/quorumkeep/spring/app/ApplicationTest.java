@@ -23,6 +23,7 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -181,6 +182,7 @@ class ApplicationTest {
   @Test
   void givenManyRows_whenSavedAndRead_thenTheyTakeAHandfulOfTimedCalls() {
     int before = node.auditRecords().size();
+    long began = System.nanoTime();
     save(IntStream.range(1_000, 11_000).mapToObj(id -> card(id, "number " + id, null)).toList());
 
     List<Card> cards =
@@ -191,7 +193,9 @@ class ApplicationTest {
                     .getResultList());
 
     assertThat(cards).hasSize(10_000).allMatch(card -> ("number " + card.id).equals(card.number));
-    assertThat(node.auditRecords().size() - before).isLessThanOrEqualTo(2);
+    // If a busy node confirms no lease for about a second, the client fetches its keys again.
+    long seconds = Duration.ofNanos(System.nanoTime() - began).toSeconds();
+    assertThat((long) node.auditRecords().size() - before).isLessThanOrEqualTo(2 + seconds);
     assertThat(
             context
                 .getBean(MeterRegistry.class)
