@@ -72,6 +72,8 @@
     <version.selenium>4.53.0</version.selenium>
     <version.tink>1.24.0</version.tink>
     <fail.warn>true</fail.warn>
+    <!-- A pattern of further paths that Error Prone leaves out. -->
+    <ep.excluded>none</ep.excluded>
     <ep.nullaway>-Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</ep.nullaway>
   </properties>
   <dependencyManagement>
@@ -622,7 +624,7 @@
             <arg>-Xdoclint:reference/private</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:.*/target/generated-sources/.* ${ep.nullaway}</arg>
+            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:.*/target/generated-sources/.*|${ep.excluded} ${ep.nullaway}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>

@@ -45,29 +45,50 @@ need_scenario_programs() {
   has_scenario_programs=1
 }
 
-# Two modules are built at a time, because the tests of Raft and of the client mostly wait.
-check_first() {
+# Two modules are built at a time, because the tests of Raft and of the client mostly wait. The caller holds the lock.
+build_all() { # MAVEN-ARGUMENT …
+  local argument
   rm -f "$tools_stamp"
   begin_build
-  MAVEN_OPTS="-Xms768m ${MAVEN_OPTS:-}" mvn -B -ntp --threads 2 verify "${maven_arguments[@]}"
-  # Arguments other than properties may have left modules out.
-  [[ " ${maven_arguments[*]}" = *" -"[!D]* ]] || mark_built "$tools_stamp"
+  mvn -B -ntp --threads 2 "$@" "${maven_arguments[@]}" 9<&-
+  for argument in "${maven_arguments[@]}"; do
+    case $argument in -Dquorumkeep.seed=* | -Dquorumkeep.sweep=*) continue ;; esac
+    not_run "whatever Maven leaves out with these arguments: ${maven_arguments[*]}"
+    return
+  done
+  mark_built "$tools_stamp"
+}
+
+check_first() {
+  exec 9<"$root"
+  lock_file 9
+  MAVEN_OPTS="-Xms768m ${MAVEN_OPTS:-}" build_all verify
+}
+
+# Prints a pattern of the names of the Java files that differ from the last release. Fails if Git cannot tell.
+changed_since_release() {
+  local release
+  release=$(sed -n 's/^| [0-9.]* | [0-9]* | \([0-9a-f]\{7,\}\) |$/\1/p' docs/operations/upgrades.md | tail -n 1)
+  { git diff --name-only "$release" -- '*.java' && git ls-files --others --exclude-standard '*.java'; } |
+    class_names | sort -u | paste -sd '|' -
 }
 
 # Error Prone runs inside the compiler, so all handwritten code is compiled again. Later jobs use these classes.
 check_static() {
-  local module
+  local module changed scope=()
+  if [ -z "$resumable_commit" ] && changed=$(changed_since_release); then
+    scope=("-DspotlessFiles=.*/(pom[.]xml|($changed)[.]java)" "-Dep.excluded=(?!.*/($changed)[.]java).*/src/test/java/.*")
+    not_run "on files that the last release had unchanged: Spotless, and for tests also Error Prone"
+  fi
   exec 9<"$root"
   lock_file 9
   rm -f "$stamp" "$tools_stamp"
-  begin_build
   for module in $(list_modules); do
     ! compgen -G "$module/src/*/java" >/dev/null || rm -rf "$module"/target/{classes,test-classes,test.classpath}
   done
   # This runs for long enough to need the optimizing compiler, which .mvn/jvm.config turns off.
   MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:ReservedCodeCacheSize=384m ${tool_flags[*]} ${MAVEN_OPTS:-}" \
-    mvn -B -ntp --threads 2 -Dchecks -DskipTests package
-  mark_built "$tools_stamp"
+    build_all -Dchecks -DskipTests "${scope[@]}" package
 }
 
 check_lint() { deploy/bin/lint; }

@@ -91,6 +91,9 @@ finish_job() { # INDEX
   if [ -n "$resumable_commit" ] && has_passed "$job"; then
     [ "$(clean_commit)" = "$resumable_commit" ] || die "the checkout changed while \"$job\" ran, so its result does not count"
     printf '%s\t%s\n' "$resumable_commit" "$job" >>"$passed_file"
+  elif ! has_passed "$job" && [ -n "$(last_pass "$job")" ] && [ "$(last_pass "$job")" = "$(clean_commit)" ]; then
+    # A failure on the same commit cancels the pass.
+    printf '\t%s\n' "$job" >>"$passed_file"
   fi
   [ ${#job_names[@]} = 1 ] || describe_jobs "$job" "$job"
 }
@@ -210,7 +213,7 @@ report_jobs() {
   [ -z "$resumable_commit" ] || describe_passes "$resumable_commit" || say "the same command resumes with the others"
   # A CI system may keep only the end of the output.
   for job in "${failed[@]}"; do
-    grep -s -A 3 -E '^ +=> |^\[ERROR\] ' "$(folder_of "$job")/log" | head -n 12 | cut -c 1-300 >&2 || true
+    grep -s -A 3 -E '^ +(=> |(Method|Class)Source )|^\[ERROR\] ' "$(folder_of "$job")/log" | head -n 12 | cut -c 1-300 >&2 || true
   done
   add_up "${job_names[@]}"
   say "verify: $result, after $(as_minutes $SECONDS), with $(as_minutes "$cpu") of CPU time and $jvms JVM starts"

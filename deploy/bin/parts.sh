@@ -22,7 +22,8 @@ plan_part() { # PART
       ;;
     packaging)
       plan_jobs packaging cluster "scenarios releases" readme "demo tour"
-      plan_jobs packaging compute "libraries build" packages
+      plan_jobs packaging unit "libraries build"
+      plan_jobs packaging compute packages
       ;;
     ci) for each in "${ci_parts[@]}"; do plan_part "$each"; done ;;
     rest)
@@ -55,7 +56,8 @@ plan_release() {
   plan_part all
   plan_jobs release alone members ceph stores "seeds 10000" "seeds 10000 --disaster" "tool fuzz" "storm 60" \
     "tool chaos "{failover,members,sites,archive,age} "tool siem "{recipes,opensearch,syslog-ng} \
-    "tool release" "tool release-check" released_package "tool control-plane" "tool fresh" all_on_newest_jdk mutants
+    "tool release" "tool release-check" released_package "tool control-plane" "tool fresh"{," --maven"} \
+    all_on_newest_jdk mutants
 }
 
 # Whether some part has this job. Any single scenario is one too.

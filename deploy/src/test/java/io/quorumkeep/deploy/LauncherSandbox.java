@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  */
 final class LauncherSandbox {
   private static final String ORDINARY =
-      "awk bash cat cp cut dirname env find grep head id ln locale mkdir mktemp nice perl ps"
-          + " renice rm sed sh sleep sort tail tee touch uname";
+      "awk bash cat cp cut dirname env find grep head id ln locale mkdir mktemp nice paste perl"
+          + " ps renice rm sed sh sleep sort tail tee touch uname";
 
   private final Path home;
   private final Path project;

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code deploy/bin/verify} runs jobs, and when it says that they have passed. */
@@ -57,7 +60,15 @@ class VerifyTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"nothing", "job lint siem", "ci --short", "unit --go", "one", "release x"})
+      strings = {
+        "nothing",
+        "job lint siem",
+        "ci --short",
+        "unit --go",
+        "faults -o",
+        "one",
+        "release x"
+      })
   void givenWrongArguments_whenRun_thenNothingStarts(String arguments) throws Exception {
     machine.file("pom.xml", "");
 
@@ -166,6 +177,65 @@ class VerifyTest {
     assertThat(machine.calls()).anyMatch(call -> call.endsWith(" package"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"-DskipTests", "-pl node", "first -o"})
+  void givenArgumentsForMaven_whenTheFirstTierPasses_thenItIsNotCalledComplete(String arguments)
+      throws Exception {
+    assertThat(verify(arguments).output())
+        .containsPattern("NOT run: .*" + arguments.replace("first", ""));
+    assertThat(verify("-Dquorumkeep.seed=7").output()).doesNotContain("NOT run");
+  }
+
+  @Test
+  void givenPassedRelease_whenAJobFailsLaterOnThatCommit_thenItsPassIsCancelled() throws Exception {
+    releaseOfTwoJobs("");
+    verify("release");
+
+    machine.program("step", "[ $1 = b ]");
+    verify("ci");
+
+    assertThat(verify("release --status").output())
+        .containsPattern("NOT passed +step a")
+        .contains("1 of 2 jobs");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ATest, false", "Deleted, true"})
+  void givenCompiledClass_whenOneTestRuns_thenMavenBuildsOnlyIfItsSourceIsGone(
+      String name, boolean builds) throws Exception {
+    builtModules("slow", WRITE_REPORT);
+    machine.file("deploy/node.flags", "");
+    machine.file("node/target/test-classes/io/" + name + ".class", "");
+    machine.file("node/src/test/java/io/BTest.java", "");
+    machine.file("node/target/test.classpath", "");
+    Files.setLastModifiedTime(
+        home.resolve("project/node/src/test/java/io"),
+        FileTime.from(Instant.now().plusSeconds(60)));
+
+    assertThat(verify("one BTest").exitCode()).isZero();
+
+    assertThat(machine.calls().stream().anyMatch(call -> call.endsWith(" package")))
+        .isEqualTo(builds);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"echo node/Changed.java, true", "exit 128, false"})
+  void givenGit_whenStaticChecksRun_thenFilesAreLeftOutOnlyIfItKnowsTheRelease(
+      String diff, boolean narrowed) throws Exception {
+    builtModules("slow", WRITE_REPORT);
+    machine.file(
+        "docs/operations/upgrades.md", "| 0.3 | 15 | aaaaaaaa |\n| 0.4 | 16 | bbbbbbbb |\n");
+    machine.program(
+        "git", "case $* in diff*bbbbbbbb*) " + diff + ";; ls-files*) echo New.java;; esac");
+
+    LauncherSandbox.Run run = verify("job static");
+
+    assertThat(run.exitCode()).as(run.output()).isZero();
+    assertThat(run.output().contains("NOT run")).isEqualTo(narrowed);
+    assertThat(machine.calls())
+        .anyMatch(call -> call.contains(narrowed ? "(Changed|New)" : "-DskipTests package"));
+  }
+
   private void builtModules(String tag, String java) throws IOException {
     machine.file("pom.xml", "    <module>raft</module>\n    <module>node</module>\n");
     for (String module : List.of("raft", "node")) {
@@ -189,6 +259,7 @@ class VerifyTest {
         "deploy/bin/parts.sh",
         """
         plan_release() { plan_jobs release build "step a" "step b"; }
+        plan_part() { plan_release; }
         need_programs_of() { :; }
         check_step() { step "$1" "${maven_arguments[@]}"; echo "a failure must not get here"; }
         """);

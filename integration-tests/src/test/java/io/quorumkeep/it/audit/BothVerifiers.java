@@ -92,7 +92,7 @@ final class BothVerifiers {
   }
 
   private Process startScript(List<String> options, List<List<String>> runs) throws IOException {
-    assertThat(PYTHON).as("\"deploy/bin/verify rest\" installs this Python").isExecutable();
+    assertThat(PYTHON).as("\"deploy/bin/verify operations\" installs this Python").isExecutable();
     List<String> command = new ArrayList<>(List.of(PYTHON.toString(), "-I"));
     command.addAll(options);
     command.add(
