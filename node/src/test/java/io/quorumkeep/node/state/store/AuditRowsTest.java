@@ -33,9 +33,18 @@ class AuditRowsTest {
   private final Sha256 sha256 = new JcaSha256();
   private final KeyValueStore store = new InMemoryKeyValueStore();
   private final AuditTrail trail;
+  private final int level;
 
   AuditRowsTest(int level) {
     trail = new AuditTrail(store, "node-1", level, 0);
+    this.level = level;
+  }
+
+  @Test
+  void givenLevel_whenARowIsWritten_thenItHasTheFormatThatOtherBuildsWrite() {
+    fill();
+
+    assertThat(store.get(Table.AUDIT, RowKeys.sequence(1))).startsWith(level < 6 ? 1 : 2);
   }
 
   @Test
