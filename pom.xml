@@ -38,7 +38,7 @@
     <quorumkeep.version>0.4.0</quorumkeep.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Most test JVMs end before Java's second compiler pays off, but for code that computes as long as RSA. -->
-    <argLine>"@${maven.multiModuleProjectDirectory}/.mvn/test.flags" "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/test-compiler.json"</argLine>
+    <argLine>"@${maven.multiModuleProjectDirectory}/.mvn/test.flags" "@${maven.multiModuleProjectDirectory}/.mvn/test-compiler.flags" "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/test-compiler.json"</argLine>
     <!-- "mvn verify" is the first tier. Tests with these tags belong to the second: see CONTRIBUTING.md. -->
     <excludedGroups>slow,tools</excludedGroups>
     <!-- Many tests provoke errors, whose log would make a passing run look broken. -->

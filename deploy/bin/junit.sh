@@ -4,7 +4,7 @@
 # The modules of a plain "mvn verify".
 list_modules() { sed -n 's|^    <module>\(.*\)</module>|\1|p' "$root/pom.xml"; }
 
-junit_flags=("-XX:CompilerDirectivesFile=$root/.mvn/test-compiler.json")
+junit_flags=("@$root/.mvn/test-compiler.flags" "-XX:CompilerDirectivesFile=$root/.mvn/test-compiler.json")
 
 test_class_path() { # MODULE
   local target=$root/$1/target

@@ -14,7 +14,7 @@ public final class FastCrypto {
       List.of(
           "-XX:TieredStopAtLevel=4",
           "-XX:CompilerThreadPriority=0",
-          "-XX:+UnlockDiagnosticVMOptions",
+          "@" + Checkout.root().resolve(".mvn/test-compiler.flags"),
           "-XX:CompilerDirectivesFile=" + Checkout.root().resolve(".mvn/test-compiler.json"));
 
   private FastCrypto() {}
