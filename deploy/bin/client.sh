@@ -40,7 +40,7 @@ make_archive() {
   shift 2
   grep -q io/grpc/internal/ClientCallImpl "$archive.list" || return 0
   nice "$java" "${client_flags[@]}" -Xshare:dump "-XX:SharedClassListFile=$archive.list" \
-    "-XX:SharedArchiveFile=$archive.new" "$@" && mv -f "$archive.new" "$archive"
+    "-XX:SharedArchiveFile=$archive.new" "$@" && sync "$archive.new" && mv -f "$archive.new" "$archive"
 }
 
 # Whether the first file exists and is newer than all others.

@@ -136,6 +136,30 @@ class DebianPackageTest {
   }
 
   @Test
+  void givenOtherJavaForTheService_whenArchivesAreMade_thenItRunsUnlessAnotherUserOwnsIt()
+      throws Exception {
+    String script =
+        """
+        mkdir -p etc/default
+        try() {
+          echo "JAVA_HOME=$PWD/$1" >etc/default/quorumkeep
+          usr/lib/quorumkeep/archive-classes || true
+        }
+        cp -r usr/lib/jvm/test ours
+        try ours
+        cp -r usr/lib/jvm/test theirs
+        # Only root can give a file away. Any other user takes another ID instead.
+        chown 4711 theirs/bin/java || { echo 'echo 4711' >bin/id; chmod +x bin/id; }
+        try theirs
+        """;
+
+    assertThat(output(script))
+        .containsPattern("archiving .*/ours")
+        .contains("theirs, which belongs to another user")
+        .doesNotContainPattern("archiving .*/theirs");
+  }
+
+  @Test
   void givenArchives_whenPurged_thenTheyAreGone() throws Exception {
     assertThat(output("find var/cache; run --purge quorumkeep")).contains(".jsa");
     assertThat(root.resolve("var/cache/quorumkeep")).doesNotExist();
@@ -159,6 +183,8 @@ class DebianPackageTest {
         chmod u+w "$archive"
         echo damage | dd of="$archive" bs=1M seek=1 conv=notrunc status=none
         look
+        "$home/archive-classes" 2>&1 | cut -d ' ' -f 3
+        chmod u+w "$archive"
         truncate -s 1M "$archive"
         echo "flags:$(archive_flags client)"
         "$home/archive-classes" 2>&1 | cut -d ' ' -f 3
@@ -166,7 +192,7 @@ class DebianPackageTest {
         """;
 
     assertThat(output(script).lines())
-        .containsExactly("with", "without", "flags:", "client's", "with");
+        .containsExactly("with", "without", "client's", "flags:", "client's", "with");
   }
 
   /** What a script prints after the first installation. */

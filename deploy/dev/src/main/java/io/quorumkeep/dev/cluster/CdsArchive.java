@@ -156,6 +156,10 @@ public final class CdsArchive {
             "-cp",
             classPath()),
         file(".log"));
+    // Java crashes on an archive that a power cut has left incomplete.
+    try (FileChannel written = FileChannel.open(draft)) {
+      written.force(true);
+    }
     Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
   }
 
