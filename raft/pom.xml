@@ -10,7 +10,7 @@
   <description>Replicates opaque entries with Apache Ratis; knows no key.</description>
   <properties>
     <!-- Most tests here wait for elections. -->
-    <test.threads>7</test.threads>
+    <test.threads>5</test.threads>
   </properties>
   <dependencies>
     <dependency>

@@ -10,7 +10,9 @@ plan_part() { # PART
     static) plan_jobs static source static lint siem ;;
     first) plan_jobs first build first ;;
     unit)
-      for each in raft node integration-tests client/cli $(list_modules); do
+      # Beside another job, the leaders of these tests miss heartbeats and are replaced.
+      plan_jobs unit alone "slow_tests raft"
+      for each in node integration-tests client/cli $(list_modules); do
         ! has_slow_tests "$each" || plan_jobs unit unit "slow_tests $each"
       done
       ;;

@@ -12,6 +12,7 @@ import io.quorumkeep.raft.testing.TestPki;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -191,11 +192,14 @@ class ElectionTest {
   void givenLostAcknowledgmentOfALeadersFirstEntry_whenTheStreamIsReset_thenItCommits() {
     try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
       cluster.settle(THREE);
-      cluster.lead("n1");
-      long term = cluster.write(THREE).term();
+      // Whoever leads now, the next leader is elected only after the rule is in place.
+      THREE.forEach(cluster.network()::isolate);
+      cluster.crash("n1");
+      cluster.await("no leader", () -> THREE.stream().noneMatch(cluster::leads));
+      long term = Collections.max(cluster.network().leaders().keySet());
       AtomicBoolean isLost = new AtomicBoolean();
       cluster.network().apply(losingAcknowledgmentsAfter(term, isLost));
-      cluster.crash("n1");
+      cluster.running().forEach(cluster.network()::mend);
       cluster.await("the acknowledgment", isLost::get);
 
       cluster.network().apply(ScriptedNetwork.Rule.NONE);

@@ -287,7 +287,8 @@ public final class TestCluster implements AutoCloseable {
   /** Asks the leader until it is done, as every caller must: an election may come between. */
   public void persist(BooleanSupplier done, Function<RaftNode, CompletableFuture<Void>> request) {
     Awaitility.await()
-        .atMost(TIMEOUT)
+        // A new member may need a large snapshot first.
+        .atMost(FORMATION)
         .ignoreExceptionsInstanceOf(CompletionException.class)
         .until(
             () -> {
