@@ -78,7 +78,7 @@ check_static() {
   local module changed scope=()
   if [ -z "$resumable_commit" ] && changed=$(changed_since_release); then
     scope=("-DspotlessFiles=.*/(pom[.]xml|($changed)[.]java)" "-Dep.excluded=(?!.*/($changed)[.]java).*/src/test/java/.*")
-    not_run "on files that the last release had unchanged: Spotless, and for tests also Error Prone"
+    not_run "Spotless on files that are unchanged since the last release, and Error Prone on the tests among them"
   fi
   exec 9<"$root"
   lock_file 9
