@@ -51,26 +51,32 @@ find_test() { # CLASS
   printf '%s' "$files"
 }
 
-# Whether a class is left whose source is gone. Only a folder that changed after the last compilation can have lost one.
-has_deleted_source() { # FOLDER STAMP
+# Prints the classes whose source is gone. Only a folder that changed after the last compilation can have lost one.
+list_stale_classes() { # STAMP FOLDER …
   local package classes class
   while IFS= read -r package; do
     classes=$(sed 's|/src/main/java/|/target/classes/|; s|/src/test/java/|/target/test-classes/|' <<<"$package")
     while IFS= read -r class; do
-      [ -f "$package/${class%.class}.java" ] || return 0
-    done < <([ ! -d "$classes" ] || (cd "$classes" && find . -name v1 -prune -o -name '*.class' ! -name '*$*' -print))
-  done < <(find "$1" -type d -path '*/src/*/java/*' -newer "$2")
-  return 1
+      [ -f "$package/${class%.class}.java" ] ||
+        compgen -G "${package%%/src/*}/target/generated-*/*/${package#*/java/}/${class%.class}.java" >/dev/null ||
+        echo "$classes/${class%.class}"
+    done < <([ ! -d "$classes" ] || (cd "$classes" && find . -name '*.class' ! -name '*$*' -print))
+  done < <(find "${@:2}" -type d -path '*/src/*/java/*' -newer "$1")
 }
 
-# Whether anything but the module's own Java files has changed since its tests were compiled.
+# Whether anything but the module's own Java files has changed since its tests were compiled. Removes stale classes.
 needs_maven() { # MODULE
   local compiled=$1/target/test.classpath other inputs=(pom.xml deploy/node.flags "$1/pom.xml" "$1/src")
   [ -f "$compiled" ] && [ -d "$1/target/test-classes" ] || return 0
   for other in $(list_modules); do
     if grep -qF "/$other/target/" "$compiled"; then inputs+=("$other/pom.xml" "$other/src"); fi
   done
-  for other in "${inputs[@]}"; do ! has_deleted_source "$other" "$compiled" || return 0; done
+  # Maven deletes only the classes that it remembers compiling.
+  for other in $(list_stale_classes "$compiled" "${inputs[@]}"); do
+    rm -f "$other"{,\$*}.class
+    # Until a build has succeeded, all inputs count as changed.
+    touch -t 200001010000 "$compiled"
+  done
   [ -n "$(find "${inputs[@]}" -type f -newer "$compiled" ! -path "$1/src/*/java/io/*" -print -quit)" ]
 }
 

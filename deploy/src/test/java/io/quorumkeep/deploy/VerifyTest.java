@@ -216,6 +216,7 @@ class VerifyTest {
 
     assertThat(machine.calls().stream().anyMatch(call -> call.endsWith(" package")))
         .isEqualTo(builds);
+    assertThat(home.resolve("project/node/target/test-classes/io/Deleted.class")).doesNotExist();
   }
 
   @ParameterizedTest
