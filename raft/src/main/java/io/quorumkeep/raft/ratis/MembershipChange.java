@@ -3,6 +3,7 @@ package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.ratis.transport.RaftMembership;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,12 +2,15 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.ratis.storage.RatisStorageDirectory;
+import io.quorumkeep.raft.ratis.transport.CommitPiggyback;
+import io.quorumkeep.raft.ratis.transport.PeerCertificateVerifier;
+import io.quorumkeep.raft.ratis.transport.PeerService;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -47,11 +50,6 @@ import org.slf4j.LoggerFactory;
  * whose name it speaks.
  */
 final class PeerAuthorizer extends ServerTransportFilter implements ServerInterceptor {
-  /** Who called; set for every call that passed. */
-  static final Context.Key<PeerId> CALLER = Context.key("peer");
-
-  /** Whether the caller would still pass. A stream must ask for each message. */
-  static final Context.Key<BooleanSupplier> IS_WELCOME = Context.key("welcome");
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerAuthorizer.class);
   private static final Attributes.Key<PeerCertificateVerifier.Caller> PEER =
@@ -112,7 +110,8 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
     }
     if (PeerService.NAME.equals(service)) {
       return Contexts.interceptCall(
-          Context.current().withValues(CALLER, peer.id(), IS_WELCOME, peer::isWelcome),
+          Context.current()
+              .withValues(PeerService.CALLER, peer.id(), PeerService.IS_WELCOME, peer::isWelcome),
           call,
           headers,
           next);

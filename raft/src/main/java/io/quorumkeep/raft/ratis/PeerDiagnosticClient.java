@@ -5,6 +5,9 @@ import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.PeerTls;
+import io.quorumkeep.raft.ratis.transport.GrpcPeerChannel;
+import io.quorumkeep.raft.ratis.transport.PeerCredentials;
+import io.quorumkeep.raft.ratis.transport.RaftMembership;
 import java.util.List;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 

@@ -2,6 +2,7 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.ratis.storage.LostEntriesGuard;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;

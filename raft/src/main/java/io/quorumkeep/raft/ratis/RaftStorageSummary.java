@@ -5,6 +5,7 @@ import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.RaftSettings;
+import io.quorumkeep.raft.ratis.storage.LostEntriesGuard;
 import io.quorumkeep.raft.storage.HighWaterMark;
 import java.io.IOException;
 import java.io.InputStream;

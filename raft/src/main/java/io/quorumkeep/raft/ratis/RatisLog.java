@@ -8,6 +8,8 @@ import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.RaftStatus;
 import io.quorumkeep.raft.ReplicatedLog;
 import io.quorumkeep.raft.config.LogLimits;
+import io.quorumkeep.raft.ratis.storage.ByteStrings;
+import io.quorumkeep.raft.ratis.transport.LeaderAppenders;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;

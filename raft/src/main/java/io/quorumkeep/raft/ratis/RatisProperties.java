@@ -4,6 +4,9 @@ package io.quorumkeep.raft.ratis;
 import io.quorumkeep.raft.config.ElectionTimeouts;
 import io.quorumkeep.raft.config.LogLimits;
 import io.quorumkeep.raft.config.RaftSettings;
+import io.quorumkeep.raft.ratis.transport.EagerCommitRpc;
+import io.quorumkeep.raft.ratis.transport.PeerService;
+import io.quorumkeep.raft.ratis.transport.StandaloneRpc;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
@@ -17,8 +20,6 @@ import org.apache.ratis.conf.RaftProperties;
  * and cannot be configured. The others are measured, and bound memory and threads.
  */
 final class RatisProperties {
-  /** The largest message on the peer plane, of Ratis or of {@code PeerChannel}. */
-  static final int MAX_MESSAGE_BYTES = 8 << 20;
 
   /** What one append may hold; must stay 1 MiB below the largest message. */
   static final int APPEND_BYTES = 4 << 20;
@@ -90,7 +91,7 @@ final class RatisProperties {
     pinned.put("raft.server.read.leader.heartbeat-check.enabled", "true");
     pinned.put("raft.server.leaderelection.pre-vote", "true");
     pinned.put("raft.server.leaderelection.member.majority-add", "false");
-    pinned.put("raft.grpc.message.size.max", MAX_MESSAGE_BYTES + "b");
+    pinned.put("raft.grpc.message.size.max", PeerService.MAX_MESSAGE_BYTES + "b");
     return Collections.unmodifiableMap(pinned);
   }
 

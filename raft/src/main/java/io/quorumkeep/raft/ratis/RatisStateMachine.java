@@ -7,7 +7,13 @@ import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.config.LogLimits;
-import io.quorumkeep.raft.ratis.SnapshotStore.Checkpoint;
+import io.quorumkeep.raft.ratis.snapshot.SnapshotSchedule;
+import io.quorumkeep.raft.ratis.snapshot.SnapshotStore;
+import io.quorumkeep.raft.ratis.snapshot.SnapshotStore.Checkpoint;
+import io.quorumkeep.raft.ratis.snapshot.Snapshotter;
+import io.quorumkeep.raft.ratis.storage.ByteStrings;
+import io.quorumkeep.raft.ratis.storage.RatisStorageDirectory;
+import io.quorumkeep.raft.ratis.storage.TermHistory;
 import io.quorumkeep.raft.snapshot.SnapshotDamagedException;
 import io.quorumkeep.raft.storage.HighWaterMark;
 import java.io.IOException;
@@ -64,7 +70,7 @@ final class RatisStateMachine extends BaseStateMachine {
   private volatile RaftServer.@Nullable Division division;
 
   /**
-   * Goes on from where {@link StartupRecovery} left the disk.
+   * Goes on from where {@code StartupRecovery} left the disk.
    *
    * @param limits say when to take snapshots
    * @param onApplyingOwn gets the size of each entry that this node proposed, before it is applied

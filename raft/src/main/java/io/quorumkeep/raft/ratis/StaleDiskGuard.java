@@ -9,6 +9,8 @@ import io.quorumkeep.raft.PeerCallException;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ratis.ProgressReport.Verdict;
+import io.quorumkeep.raft.ratis.storage.HistoryFile;
+import io.quorumkeep.raft.ratis.transport.RaftMembership;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

@@ -6,6 +6,8 @@ import io.quorumkeep.raft.PeerCallException;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.ElectionTimeouts;
+import io.quorumkeep.raft.ratis.storage.MemberNames;
+import io.quorumkeep.raft.ratis.transport.RaftMembership;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

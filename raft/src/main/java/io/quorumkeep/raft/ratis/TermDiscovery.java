@@ -7,6 +7,7 @@ import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerCallException;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.ratis.transport.RaftMembership;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

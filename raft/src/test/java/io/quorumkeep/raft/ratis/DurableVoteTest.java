@@ -7,6 +7,7 @@ import io.quorumkeep.raft.CommitEvidence;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftNode;
 import io.quorumkeep.raft.config.LogLimits;
+import io.quorumkeep.raft.ratis.transport.PeerService;
 import io.quorumkeep.raft.testing.TestCluster;
 import io.quorumkeep.raft.testing.TestPki;
 import io.quorumkeep.testing.Patience;

@@ -7,6 +7,7 @@ import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ratis.ScriptedNetwork.Route;
+import io.quorumkeep.raft.ratis.transport.RaftMembership;
 import io.quorumkeep.raft.testing.TestCluster;
 import io.quorumkeep.raft.testing.TestPki;
 import java.nio.file.Path;

@@ -9,6 +9,8 @@ import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedStateMachine.Role;
 import io.quorumkeep.raft.config.LogLimits;
+import io.quorumkeep.raft.ratis.transport.PeerConnectionWatchdog;
+import io.quorumkeep.raft.ratis.transport.SuccessorPreconnect;
 import io.quorumkeep.raft.testing.TestCluster;
 import io.quorumkeep.testing.Patience;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerCallException;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.LogLimits;
+import io.quorumkeep.raft.ratis.transport.CommitPiggyback;
 import io.quorumkeep.raft.testing.TestCluster;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.raft.ReplicatedStateMachine.Role;
 import io.quorumkeep.raft.config.LogLimits;
+import io.quorumkeep.raft.ratis.transport.EagerCommitAppender;
 import io.quorumkeep.raft.testing.TestCluster;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

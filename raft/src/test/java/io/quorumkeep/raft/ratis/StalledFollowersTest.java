@@ -4,6 +4,7 @@ package io.quorumkeep.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.raft.ratis.ScriptedNetwork.Route;
+import io.quorumkeep.raft.ratis.transport.StalledFollowers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
