@@ -88,6 +88,20 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest-maven</artifactId>
+        <configuration>
+          <targetClasses>
+            <param>io.quorumkeep.raft.election.*</param>
+          </targetClasses>
+          <targetTests>
+            <param>io.quorumkeep.raft.election.*</param>
+          </targetTests>
+          <mutators>STRONGER,REMOVE_CONDITIONALS</mutators>
+          <mutationThreshold>100</mutationThreshold>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

@@ -2,6 +2,8 @@
 package io.quorumkeep.raft;
 
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param appliedIndex the last index applied here
  * @param members everybody, in the order of their names
  * @param promoting the voters that only the new half of a joint configuration has
+ * @param demoting the voters that only its old half has
  */
 public record RaftStatus(
     PeerId self,
@@ -22,10 +25,24 @@ public record RaftStatus(
     long commitIndex,
     long appliedIndex,
     List<Peer> members,
-    List<PeerId> promoting) {
+    List<PeerId> promoting,
+    List<PeerId> demoting) {
   public RaftStatus {
     members = List.copyOf(members);
     promoting = List.copyOf(promoting);
+    demoting = List.copyOf(demoting);
+  }
+
+  /** While no member is losing its vote. */
+  public RaftStatus(
+      PeerId self,
+      @Nullable PeerId leader,
+      long term,
+      long commitIndex,
+      long appliedIndex,
+      List<Peer> members,
+      List<PeerId> promoting) {
+    this(self, leader, term, commitIndex, appliedIndex, members, promoting, List.of());
   }
 
   /** While no member is being promoted. */
@@ -45,6 +62,22 @@ public record RaftStatus(
    */
   public boolean isSettledVoter(Peer member) {
     return member.voter() && !promoting.contains(member.id());
+  }
+
+  /**
+   * Whether these nodes are a majority of the voters, and during a change, of those both before and
+   * after it.
+   */
+  public boolean isQuorum(Predicate<PeerId> nodes) {
+    return Stream.of(promoting, demoting)
+        .map(
+            absent ->
+                members.stream()
+                    .filter(Peer::voter)
+                    .map(Peer::id)
+                    .filter(id -> !absent.contains(id))
+                    .toList())
+        .allMatch(half -> 2 * half.stream().filter(nodes).count() > half.size());
   }
 
   public boolean isLeader() {

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.quorumkeep.node.domain.Origin;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +66,23 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.ratis..")
+        .check(RAFT_CLASSES);
+  }
+
+  @Test
+  void givenRaft_whenChecked_thenItsPackagesHaveNoCycleAndTheElectionRulesArePure() {
+    SlicesRuleDefinition.slices()
+        .matching("io.quorumkeep.raft.(**)")
+        .should()
+        .beFreeOfCycles()
+        .check(RAFT_CLASSES);
+    noClasses()
+        .that()
+        .resideInAPackage("io.quorumkeep.raft.election")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(
+            "java\\.(lang\\.(System|Thread)|(time|nio|net|util\\.concurrent)\\..*|.*Random)")
         .check(RAFT_CLASSES);
   }
 

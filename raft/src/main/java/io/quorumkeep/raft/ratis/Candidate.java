@@ -4,10 +4,15 @@ package io.quorumkeep.raft.ratis;
 import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.ElectionTimeouts;
+import io.quorumkeep.raft.election.Candidacy;
+import io.quorumkeep.raft.election.VoteCount;
+import io.quorumkeep.raft.election.VoteRequest;
+import io.quorumkeep.raft.election.VoteResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -15,7 +20,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -28,9 +32,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Holds this member's elections, a pre-vote and then a vote, when Ratis has timed the leader out.
  *
- * <p>A member is a candidate if it votes in any configuration that may still be in force (Ongaro's
- * thesis, section 4.2.2). A voter that is being promoted or removed may have the newest log, and
- * then it is the only one that can win.
+ * <p>{@link Candidacy} and {@link VoteCount} decide. Between elections, its thread runs the checks
+ * of {@link ConfigurationGuard}.
  */
 final class Candidate implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Candidate.class);
@@ -47,9 +50,10 @@ final class Candidate implements AutoCloseable {
   private final ElectionState state;
   private final RaftServer.Division division;
   private final PeerId self;
-  private final ConfigurationHistory configurations;
+  private final ConfigurationGuard configurations;
   private final VoteGuard voteGuard;
   private final ElectionTimeouts timeouts;
+  private final StuckTimerWorkaround timer;
   private final Thread thread;
 
   /** One thread for each other voter, since a round cancels its calls when it ends. */
@@ -63,15 +67,16 @@ final class Candidate implements AutoCloseable {
 
   Candidate(
       ElectionState state,
-      ConfigurationHistory configurations,
+      ConfigurationGuard configurations,
       VoteGuard voteGuard,
       ElectionTimeouts timeouts) {
     this.state = state;
     this.division = state.division();
-    this.self = new PeerId(division.getId().toString());
+    this.self = state.self();
     this.configurations = configurations;
     this.voteGuard = voteGuard;
     this.timeouts = timeouts;
+    this.timer = new StuckTimerWorkaround(state);
     this.thread = DaemonThreads.create(self + "-election", this::run);
     this.calls = Executors.newCachedThreadPool(DaemonThreads.factory(self + "-vote-request"));
   }
@@ -93,20 +98,21 @@ final class Candidate implements AutoCloseable {
   /** The leader hands over. The term rises at once, or its next heartbeat would end the attempt. */
   StartLeaderElectionReplyProto onTransfer(StartLeaderElectionRequestProto request)
       throws IOException {
-    synchronized (division) {
-      if (!mayCampaign()) {
-        return StartLeaderElectionReplyProto.newBuilder()
-            .setServerReply(VoteMessages.replyHeader(request.getServerRequest(), false))
-            .build();
-      }
-      StartLeaderElectionReplyProto reply =
-          ((RaftServerProtocol) division).startLeaderElection(request);
-      if (reply.getServerReply().getSuccess()) {
-        transferredTerm = state.beginTerm();
-        LockSupport.unpark(thread);
-      }
-      return reply;
-    }
+    return state.atomically(
+        () -> {
+          if (!candidacy().mayCampaign()) {
+            return StartLeaderElectionReplyProto.newBuilder()
+                .setServerReply(VoteMessages.replyHeader(request.getServerRequest(), false))
+                .build();
+          }
+          StartLeaderElectionReplyProto reply =
+              ((RaftServerProtocol) division).startLeaderElection(request);
+          if (reply.getServerReply().getSuccess()) {
+            transferredTerm = state.beginTerm();
+            LockSupport.unpark(thread);
+          }
+          return reply;
+        });
   }
 
   private void run() {
@@ -117,7 +123,7 @@ final class Candidate implements AutoCloseable {
         Thread.currentThread().interrupt();
         return;
       } catch (IOException | RuntimeException e) {
-        if (!closed) {
+        if (!closed && division.getInfo().isAlive()) {
           problem = "this node failed in an election: " + e.getMessage();
           LOG.error("{}. It will try again", problem, e);
           LockSupport.parkNanos(timeouts.max().toNanos() * TIMEOUTS_AFTER_FAILURE);
@@ -131,8 +137,11 @@ final class Candidate implements AutoCloseable {
     DivisionInfo info = division.getInfo();
     if (info.isCandidate()) {
       return campaign() ? POLL : IDLE_POLL;
-    } else if (info.getLeaderId() != null) {
+    }
+    timer.poll();
+    if (info.getLeaderId() != null) {
       problem = "";
+      configurations.verify();
       Duration untilOverdue = timeouts.min().minusMillis(silenceMillis(info));
       return untilOverdue.compareTo(POLL) > 0 ? untilOverdue : POLL;
     }
@@ -141,52 +150,56 @@ final class Candidate implements AutoCloseable {
 
   /** Returns whether this member may be a candidate. */
   private boolean campaign() throws IOException, InterruptedException {
-    VoteCount round;
-    boolean isTransfer;
-    synchronized (division) {
-      if (!division.getInfo().isCandidate()) {
-        return true;
-      }
-      state.forgetLeader();
-      if (!mayCampaign()) {
-        problem = "";
-        return false;
-      }
-      round = newRound();
-      isTransfer = round.term() == transferredTerm;
-      transferredTerm = -1;
+    Optional<VoteCount> next = state.atomically(this::firstRound);
+    boolean campaigns = next.isPresent();
+    while (next.isPresent()) {
+      VoteCount round = next.get();
+      ask(round);
+      next = state.atomically(() -> roundAfter(round));
     }
-    if (!isTransfer) {
-      ask(round, /* preVote= */ true);
-      synchronized (division) {
-        if (!conclude(round)) {
-          return true;
-        }
-        state.beginTerm();
-        round = newRound();
-      }
-    }
-    ask(round, /* preVote= */ false);
-    synchronized (division) {
-      if (conclude(round)) {
-        state.lead();
-      }
-    }
-    return true;
+    return campaigns;
   }
 
-  private boolean mayCampaign() throws IOException {
-    return voteGuard.mayCampaign(ElectionState.lastEntry(division))
-        && !state.isInstallingSnapshot()
-        && configurations.inForce().stream().anyMatch(voters -> voters.contains(self));
+  private Optional<VoteCount> firstRound() throws IOException {
+    if (!division.getInfo().isCandidate()) {
+      return Optional.empty();
+    }
+    state.forgetLeader();
+    Candidacy candidacy = candidacy();
+    if (!candidacy.mayCampaign()) {
+      problem = candidacy.inForce().isEmpty() ? ConfigurationGuard.UNKNOWN : "";
+      return Optional.empty();
+    }
+    long term = division.getInfo().getCurrentTerm();
+    boolean preVote = term != transferredTerm;
+    transferredTerm = -1;
+    return Optional.of(candidacy.round(term, preVote));
   }
 
-  private VoteCount newRound() {
-    return new VoteCount(
+  /** After a pre-vote that was won comes the vote, and after that the leadership. */
+  private Optional<VoteCount> roundAfter(VoteCount round) throws IOException {
+    if (!conclude(round)) {
+      return Optional.empty();
+    }
+    Candidacy candidacy = candidacy();
+    if (!candidacy.mayCampaign()) {
+      return Optional.empty();
+    }
+    if (round.request().preVote()) {
+      return Optional.of(candidacy.round(state.beginTerm(), /* preVote= */ false));
+    }
+    state.lead();
+    return Optional.empty();
+  }
+
+  private Candidacy candidacy() throws IOException {
+    return new Candidacy(
         self,
-        Voters.of(division.getRaftConf()),
-        division.getInfo().getCurrentTerm(),
-        ElectionState.lastEntry(division));
+        configurations.verify(),
+        ElectionState.lastEntry(division),
+        !voteGuard.isNew(),
+        !state.isInstallingSnapshot() && !state.writes().isOverwritePending(),
+        voteGuard.isFirstElectionDue());
   }
 
   /** Returns whether this member goes on. If it lost, it waits for a timeout as a follower. */
@@ -194,13 +207,13 @@ final class Candidate implements AutoCloseable {
     if (!isRunning(round)) {
       return false;
     }
-    if (round.isWon() && !voteGuard.isNew()) {
+    if (round.isWon()) {
       return true;
     }
     String now = "this node lost its last election: " + round.missingVotes();
     if (!now.equals(problem)) {
       problem = now;
-      LOG.info("{}, in term {}", now, round.term());
+      LOG.info("{}, in term {}", now, round.request().term());
     }
     // Without the responses, the timeout has passed already.
     if (round.isLost()) {
@@ -211,23 +224,26 @@ final class Candidate implements AutoCloseable {
 
   private boolean isRunning(VoteCount round) {
     DivisionInfo info = division.getInfo();
-    return !closed && info.isAlive() && info.isCandidate() && info.getCurrentTerm() == round.term();
+    return !closed
+        && info.isAlive()
+        && info.isCandidate()
+        && info.getCurrentTerm() == round.request().term();
   }
 
   /** Asks all other voters, and waits until it has won, all have responded, or time is up. */
-  private void ask(VoteCount round, boolean preVote) throws InterruptedException {
+  private void ask(VoteCount round) throws InterruptedException {
+    String ownRefusal = voteGuard.refusal(round.request());
+    if (!ownRefusal.isEmpty()) {
+      round.refuse(self, "does not vote, because " + ownRefusal);
+    }
     BlockingQueue<Runnable> responses = new LinkedBlockingQueue<>();
     List<Future<?>> pending = new ArrayList<>();
     try {
       for (PeerId voter : round.others()) {
-        pending.add(calls.submit(() -> responses.add(call(round, voter, preVote))));
+        pending.add(calls.submit(() -> responses.add(call(round, voter))));
       }
       long deadline = System.nanoTime() + timeouts.max().toNanos();
-      while (!round.isWon()
-          && !round.isComplete()
-          && round.highestTerm() == round.term()
-          && isRunning(round)
-          && deadline - System.nanoTime() > 0) {
+      while (!round.isOver() && isRunning(round) && deadline - System.nanoTime() > 0) {
         Runnable response = responses.poll(POLL.toNanos(), TimeUnit.NANOSECONDS);
         if (response != null) {
           response.run();
@@ -239,14 +255,17 @@ final class Candidate implements AutoCloseable {
   }
 
   /** Returns what adds the outcome to the round. */
-  private Runnable call(VoteCount round, PeerId voter, boolean preVote) {
+  private Runnable call(VoteCount round, PeerId voter) {
+    VoteRequest asked = round.request();
     RequestVoteRequestProto request =
-        VoteMessages.request(division.getMemberId(), voter, round.term(), round.last(), preVote);
+        VoteMessages.request(
+            division.getMemberId(), voter, asked.term(), asked.last(), asked.preVote());
     try {
-      RequestVoteReplyProto reply = division.getRaftServer().getServerRpc().requestVote(request);
-      return () -> round.add(voter, reply);
+      VoteResponse response =
+          VoteMessages.decode(division.getRaftServer().getServerRpc().requestVote(request));
+      return () -> round.add(voter, response);
     } catch (IOException | RuntimeException e) {
-      return () -> round.fail(voter, e);
+      return () -> round.refuse(voter, VoteMessages.describe(e));
     }
   }
 

@@ -2,13 +2,14 @@
 package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.ratis.storage.LogWrites;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -16,10 +17,10 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ServerImplUtils;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * change them. This is the only class that reaches them, and it decides nothing: {@link Voter} and
  * {@link Candidate} do.
  *
- * <p>Ratis guards them with the monitor of the division. Each method takes it, and a caller holds
- * it too if it looks before it changes something.
+ * <p>Ratis guards them with the monitor of the division. Each method takes it. Ratis changes a
+ * follower's log outside that monitor, so a caller that decides by the log uses {@link
+ * #atomically}.
  */
 final class ElectionState {
   private static final String REASON = "Quorumkeep's election";
@@ -60,16 +62,46 @@ final class ElectionState {
 
   private final RaftServer.Division division;
   private final Object state;
+  private final Object logLock = new Object();
+  private final LogWrites writes;
 
   /** Call it before the server starts. Ratis then times a silent leader, but holds no election. */
   ElectionState(RaftServer.Division division) throws IOException {
     this.division = division;
+    this.writes = new LogWrites(division);
     this.state = call(GET_STATE, division);
     call(PAUSE, call(GET_ROLE, division), true);
   }
 
   RaftServer.Division division() {
     return division;
+  }
+
+  PeerId self() {
+    return new PeerId(division.getId().toString());
+  }
+
+  @Nullable PeerId leader() {
+    RaftPeerId leader = division.getInfo().getLeaderId();
+    return leader == null ? null : new PeerId(leader.toString());
+  }
+
+  LogWrites writes() {
+    return writes;
+  }
+
+  /** Held while a leader's message changes the log. Take it before the monitor of the division. */
+  Object logLock() {
+    return logLock;
+  }
+
+  /** Runs a step while nothing else changes the role, term, log or configuration. */
+  <T> T atomically(CheckedSupplier<T, IOException> step) throws IOException {
+    synchronized (logLock) {
+      synchronized (division) {
+        return step.get();
+      }
+    }
   }
 
   /**
@@ -102,12 +134,13 @@ final class ElectionState {
     return division.getRaftLog().getSnapshotIndex() > lastEntry(division).index();
   }
 
-  /** Whether this member may still give this candidate its vote in the current term. */
-  boolean isVoteFreeFor(RaftPeerId candidate) throws IOException {
+  /** Who has this member's vote in the current term. */
+  @Nullable PeerId votedFor() throws IOException {
     var durable = division.getRaftStorage().getMetadataFile().getMetadata();
-    return durable.getTerm() < division.getInfo().getCurrentTerm()
-        || durable.getVotedFor().toString().isEmpty()
-        || durable.getVotedFor().equals(candidate);
+    String name = durable.getVotedFor().toString();
+    return durable.getTerm() < division.getInfo().getCurrentTerm() || name.isEmpty()
+        ? null
+        : new PeerId(name);
   }
 
   /** Becomes a follower in this term or a later one. A follower's timeout goes on running. */
@@ -126,10 +159,15 @@ final class ElectionState {
   /** Votes durably in the current term, and gives the candidate a whole timeout. */
   void vote(RaftPeerId candidate) throws IOException {
     synchronized (division) {
-      changeToFollower(division.getInfo().getCurrentTerm(), /* restartTimeout= */ true);
+      restartTimeout();
       call(GRANT_VOTE, state, candidate);
       persist();
     }
+  }
+
+  /** Becomes a follower with a new election timer. */
+  void restartTimeout() throws IOException {
+    changeToFollower(division.getInfo().getCurrentTerm(), /* restartTimeout= */ true);
   }
 
   void persist() throws IOException {
@@ -177,13 +215,11 @@ final class ElectionState {
     }
   }
 
-  /** Makes a configuration entry count, if the log has it. */
-  void adoptIfLogged(LogEntryProto entry) throws IOException {
+  /** Makes this the latest configuration that Ratis holds. */
+  void setConfiguration(RaftConfiguration configuration) throws IOException {
     synchronized (division) {
-      if (division.getInfo().isAlive()
-          && division.getRaftLog().contains(TermIndex.valueOf(entry))) {
-        call(SET_CONF, state, LogProtoUtils.toRaftConfiguration(entry));
-      }
+      call(REMOVE_CONFS, state, configuration.getLogEntryIndex());
+      call(SET_CONF, state, configuration);
     }
   }
 

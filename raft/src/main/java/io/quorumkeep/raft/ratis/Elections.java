@@ -38,7 +38,7 @@ final class Elections implements ServerInterceptor, AutoCloseable {
   }
 
   /** Call it when the server has started. */
-  void start(ElectionState state, ConfigurationHistory configurations) throws IOException {
+  void start(ElectionState state, ConfigurationGuard configurations) throws IOException {
     state.startAsFollower();
     Candidate candidate = new Candidate(state, configurations, voteGuard, timeouts);
     running = new Running(state.division(), new Voter(state, timeouts), candidate);

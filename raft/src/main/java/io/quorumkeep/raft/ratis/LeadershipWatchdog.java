@@ -3,6 +3,7 @@ package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.ElectionTimeouts;
+import io.quorumkeep.raft.ratis.storage.Configurations;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -115,13 +116,13 @@ final class LeadershipWatchdog implements Runnable {
         holders.add(idOf(followers.get(i)));
       }
     }
-    return Voters.of(configuration).isQuorum(holders::contains);
+    return Configurations.voters(configuration).isQuorum(holders::contains);
   }
 
   private boolean hasBecomeListener() {
     RaftConfiguration configuration = division.getRaftConf();
     return configuration.getPeer(division.getId(), RaftPeerRole.LISTENER) != null
-        && !Voters.of(configuration).contains(self)
+        && !Configurations.voters(configuration).contains(self)
         && division.getInfo().getLastAppliedIndex() >= configuration.getLogEntryIndex();
   }
 
@@ -137,7 +138,7 @@ final class LeadershipWatchdog implements Runnable {
         heard.add(idOf(follower));
       }
     }
-    return !Voters.of(division.getRaftConf()).isQuorum(heard::contains);
+    return !Configurations.voters(division.getRaftConf()).isQuorum(heard::contains);
   }
 
   private static PeerId idOf(ServerRpcProto follower) {

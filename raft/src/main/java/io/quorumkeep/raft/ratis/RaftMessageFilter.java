@@ -32,7 +32,7 @@ record RaftMessageFilter(
     if (message instanceof AppendEntriesRequestProto append) {
       String refusal = votes.refusal(append.getLeaderTerm());
       if (refusal.isEmpty()) {
-        votes.heard(append);
+        votes.heard(sender, append);
       }
       return refusal;
     }
@@ -43,7 +43,7 @@ record RaftMessageFilter(
       // In this order, because the report that the first waits for may suspend the vote.
       return staleDisks.refuses(sender)
           ? "it cannot rule out yet that the candidate lacks committed entries"
-          : votes.refusal(vote);
+          : votes.refusal(VoteMessages.decode(vote));
     }
     return "";
   }

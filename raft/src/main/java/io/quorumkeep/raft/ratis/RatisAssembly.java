@@ -9,8 +9,11 @@ import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.config.RaftSettings;
+import io.quorumkeep.raft.ratis.snapshot.ConfigurationRecovery;
 import io.quorumkeep.raft.ratis.snapshot.SnapshotStore;
 import io.quorumkeep.raft.ratis.snapshot.StartupRecovery;
+import io.quorumkeep.raft.ratis.storage.BaseConfiguration;
+import io.quorumkeep.raft.ratis.storage.ConfigurationHistory;
 import io.quorumkeep.raft.ratis.storage.HistoryFile;
 import io.quorumkeep.raft.ratis.storage.LogScrubber;
 import io.quorumkeep.raft.ratis.storage.LogSegmentInspector;
@@ -39,6 +42,7 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -55,7 +59,9 @@ record RatisAssembly(
     HighWaterMark mark,
     RatisStorageDirectory current,
     RaftMessageFilter guards,
-    SerialAppends appends,
+    LeaderMessages leaderMessages,
+    SnapshotStore snapshots,
+    BaseConfiguration baseConfiguration,
     Elections elections,
     StrangerPolicy strangers,
     TermDiscovery termDiscovery,
@@ -78,7 +84,9 @@ record RatisAssembly(
     LogPosition last = new StartupRecovery(group, stateMachine, snapshotStore).run(mark);
     current.verify(last);
     // Last, because a member that is refused must not lose its vote.
-    VoteGuard ballot = VoteGuard.open(settings.directory(), Files.exists(group.resolve("current")));
+    VoteGuard ballot =
+        new VoteGuard(
+            settings.self().id(), settings.directory(), Files.exists(group.resolve("current")));
     HistoryFile history = HistoryFile.open(settings.directory(), last.index() >= 0);
     recordLastEntries(history.terms(), group, snapshotStore.latestIndex(), mark.position());
     RaftMessageFilter guards =
@@ -113,7 +121,10 @@ record RatisAssembly(
         mark,
         current,
         guards,
-        new SerialAppends(),
+        new LeaderMessages(),
+        snapshotStore,
+        ConfigurationRecovery.run(
+            group.resolve("current"), snapshotStore, initialPeers(settings).size() == 1),
         new Elections(ballot, settings.electionTimeouts()),
         new StrangerPolicy(
             history.names(),
@@ -126,6 +137,28 @@ record RatisAssembly(
         new LogScrubber(
             group.resolve("current"), () -> mark.position().index(), snapshotStore::coveredIndex),
         haltPolicy);
+  }
+
+  private static List<RaftPeer> initialPeers(RaftSettings settings) {
+    return settings.joins()
+        ? List.of()
+        : settings.initialPeers().stream().map(RaftMembership::toRatis).toList();
+  }
+
+  /** Connects the parts that need the division. Call it before the server starts. */
+  ConfigurationGuard connect(ElectionState state) {
+    ConfigurationHistory history =
+        new ConfigurationHistory(
+            baseConfiguration,
+            state.division().getRaftConf(),
+            state.division()::getRaftLog,
+            () -> mark.position().index());
+    ConfigurationGuard configurations = new ConfigurationGuard(state, history, haltPolicy);
+    snapshots.takeConfigurationsFrom(configurations::asOf);
+    leaderMessages.start(
+        new SerialAppends(state, configurations),
+        new SnapshotInstaller(state, configurations, snapshots));
+    return configurations;
   }
 
   /** After a crash or an upgrade, the saved history ends before the high-water mark. */
@@ -191,12 +224,7 @@ record RatisAssembly(
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(settings.self().id().value()))
-            .setGroup(
-                RaftGroup.valueOf(
-                    RatisNode.groupId(settings),
-                    settings.joins()
-                        ? List.of()
-                        : settings.initialPeers().stream().map(RaftMembership::toRatis).toList()))
+            .setGroup(RaftGroup.valueOf(RatisNode.groupId(settings), initialPeers(settings)))
             .setOption(RaftStorage.StartupOption.RECOVER)
             .setProperties(properties)
             .setParameters(parameters)
@@ -217,7 +245,8 @@ record RatisAssembly(
             current,
             streams.piggyback(),
             PeerService.openMethods(handlers));
-    List<ServerInterceptor> interceptors = new ArrayList<>(List.of(elections, appends, gate));
+    List<ServerInterceptor> interceptors =
+        new ArrayList<>(List.of(elections, leaderMessages, gate));
     interceptors.addAll(network);
     return new PeerServerCustomizer(gate, interceptors, handlers, streams);
   }

@@ -88,6 +88,7 @@ public final class RatisNode implements RaftNode {
   private final VoteGuard ballot;
   private final StaleDiskGuard staleDisks;
   private final Elections elections;
+  private final ElectionState electionState;
   private final HistoryFile history;
   private final RatisStateMachine stateMachine;
   private final HighWaterMark mark;
@@ -104,8 +105,9 @@ public final class RatisNode implements RaftNode {
       RaftSettings settings,
       RatisAssembly parts,
       ElectionState electionState,
-      HaltPolicy haltPolicy)
+      ConfigurationGuard configurations)
       throws IOException {
+    this.electionState = electionState;
     this.division = electionState.division();
     this.server = division.getRaftServer();
     this.elections = parts.elections();
@@ -135,7 +137,7 @@ public final class RatisNode implements RaftNode {
         new RatisLog(proposals, requests, settings.limits(), this::status, parts.appenders());
     this.background = newBackground(self);
     this.stepDown = new LeaderStepDown(division, requests, settings.electionTimeouts());
-    this.life = new ServerShutdownWatchdog(division, haltPolicy);
+    this.life = new ServerShutdownWatchdog(division, parts.haltPolicy());
     this.logScrubber = parts.logScrubber();
     RaftLog raftLog = division.getRaftLog();
     this.diskStall =
@@ -149,19 +151,15 @@ public final class RatisNode implements RaftNode {
       ballot.begin();
       ballot.allowFirstElection();
     }
-    ConfigurationHistory configurations =
-        new ConfigurationHistory(division, current::appliedConfiguration);
+
+    configurations.restore();
     elections.start(electionState, configurations);
     parts.strangers().start(division, channel);
-    parts.termDiscovery().start(division, configurations, channel);
-    startWatches(settings, parts, electionState, otherFirst);
+    parts.termDiscovery().start(electionState, configurations, channel);
+    startWatches(settings, parts, otherFirst);
   }
 
-  private void startWatches(
-      RaftSettings settings,
-      RatisAssembly parts,
-      ElectionState electionState,
-      List<Peer> otherFirst) {
+  private void startWatches(RaftSettings settings, RatisAssembly parts, List<Peer> otherFirst) {
     RatisLogTail tail = new RatisLogTail(division.getRaftLog(), stateMachine::appliedIndex);
     long pollMillis = settings.electionTimeouts().min().toMillis() / 2;
     List<Runnable> watches =
@@ -255,10 +253,10 @@ public final class RatisNode implements RaftNode {
       server = parts.newServer(settings, handlers, hooks.network());
       RaftServer.Division division = server.getDivision(groupId(settings));
       ElectionState electionState = new ElectionState(division);
-      parts.appends().start(electionState);
+      ConfigurationGuard configurations = parts.connect(electionState);
       server.start();
       parts.members().follow(division);
-      RatisNode node = new RatisNode(settings, parts, electionState, haltPolicy);
+      RatisNode node = new RatisNode(settings, parts, electionState, configurations);
       parts.stateMachine().started();
       return node;
     } catch (IOException e) {
@@ -452,6 +450,10 @@ public final class RatisNode implements RaftNode {
     return division;
   }
 
+  ElectionState electionState() {
+    return electionState;
+  }
+
   private RaftStatus status() {
     DivisionInfo info = division.getInfo();
     PeerId leader = members.idOf(info.getLeaderId());
@@ -462,7 +464,8 @@ public final class RatisNode implements RaftNode {
         division.getRaftLog().getLastCommittedIndex(),
         stateMachine.appliedIndex(),
         members.all(),
-        members.promoting());
+        members.promoting(),
+        members.demoting());
   }
 
   /** Four threads, because closing a dead connection can take seconds, and so can the disk. */

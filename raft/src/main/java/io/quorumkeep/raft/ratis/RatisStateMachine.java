@@ -11,6 +11,7 @@ import io.quorumkeep.raft.ratis.snapshot.SnapshotSchedule;
 import io.quorumkeep.raft.ratis.snapshot.SnapshotStore;
 import io.quorumkeep.raft.ratis.snapshot.SnapshotStore.Checkpoint;
 import io.quorumkeep.raft.ratis.snapshot.Snapshotter;
+import io.quorumkeep.raft.ratis.storage.BaseConfiguration;
 import io.quorumkeep.raft.ratis.storage.ByteStrings;
 import io.quorumkeep.raft.ratis.storage.RatisStorageDirectory;
 import io.quorumkeep.raft.ratis.storage.TermHistory;
@@ -95,7 +96,12 @@ final class RatisStateMachine extends BaseStateMachine {
     this.turns = new SnapshotSchedule(self, this::members, limits);
     this.roles = new RoleChangeNotifier(stateMachine);
     this.snapshots =
-        new Snapshotter(stateMachine, snapshotStore, () -> division().getRaftLog(), this::halt);
+        new Snapshotter(
+            stateMachine,
+            snapshotStore,
+            () -> division().getRaftLog(),
+            () -> getLastAppliedTermIndex().getIndex(),
+            this::halt);
     SnapshotInfo latest = snapshotStore.getLatestSnapshot();
     this.seen = latest == null ? TermIndex.INITIAL_VALUE : latest.getTermIndex();
     this.loadedSnapshot = seen.getIndex();
@@ -236,6 +242,10 @@ final class RatisStateMachine extends BaseStateMachine {
       }
       loadedSnapshot = latest.manifest().position().index();
       snapshotStore.restore(latest, stateMachine);
+      BaseConfiguration base = latest.configuration();
+      if (base != null) {
+        current.persistConfiguration(base.entry());
+      }
       appliedIndex = stateMachine.applied().index();
       LogPosition position = latest.manifest().position();
       seen = TermIndex.valueOf(position.term(), position.index());

@@ -2,120 +2,86 @@
 package io.quorumkeep.raft.ratis;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Makes taking an append one step, from the check of its term until the log has its entries.
+ * Passes a leader's appends to Ratis, each as one step from the check of its term until the log has
+ * its entries.
  *
- * <p>Ratis 3.3.0 changes the log outside its lock. A vote in between would not see entries that are
- * acknowledged a moment later. It also adopts the configurations of an append first, and drops them
- * again with the entries that the append overwrites. Only a repeated append waits for the disk
- * here, and heartbeats pass.
+ * <p>Ratis 3.3.0 changes the log outside its lock, so a vote in between would miss entries that are
+ * acknowledged a moment later. It also mishandles an append that overlaps the log: it drops
+ * configurations that the log keeps, and acknowledges entries before they are durable.
  */
-final class SerialAppends implements ServerInterceptor {
-  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration FLUSH_POLL = Duration.ofMillis(1);
+final class SerialAppends {
+  static final String SLOW_DISK = "its disk is slow";
 
-  private final Object lock = new Object();
-  private volatile @Nullable ElectionState state;
+  private final ElectionState state;
+  private final RaftServer.Division division;
+  private final ConfigurationGuard configurations;
 
-  /** Call it before the server starts. */
-  void start(ElectionState electionState) {
-    state = electionState;
+  /** Held while entries may be overwritten. Heartbeats never wait for it. */
+  private final ReentrantLock overwriting = new ReentrantLock();
+
+  SerialAppends(ElectionState state, ConfigurationGuard configurations) {
+    this.state = state;
+    this.division = state.division();
+    this.configurations = configurations;
   }
 
-  @Override
-  public <Q, A> ServerCall.Listener<Q> interceptCall(
-      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    ServerCall.Listener<Q> listener = next.startCall(call, headers);
-    String service = call.getMethodDescriptor().getServiceName();
-    if (!RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(service)) {
-      return listener;
+  /** Returns why the leader must try again; empty if Ratis got the append. */
+  String take(AppendEntriesRequestProto append, Consumer<Object> ratis) throws IOException {
+    if (append.getEntriesCount() == 0) {
+      takeHeartbeat(append, ratis);
+      return "";
     }
-    return new SimpleForwardingServerCallListener<>(listener) {
-      private boolean isRefused;
-
-      @Override
-      public void onMessage(Q message) {
-        if (message instanceof AppendEntriesRequestProto append && append.getEntriesCount() > 0) {
-          synchronized (lock) {
-            isRefused = isRefused || !awaitEarlierCopy(append, call);
-            if (!isRefused) {
-              super.onMessage(message);
-              restoreConfigurations(append);
-            }
-          }
-        } else {
-          super.onMessage(message);
-        }
+    synchronized (state.logLock()) {
+      RaftLog log = division.getRaftLog();
+      Runnable take =
+          () -> {
+            configurations.expect(append.getEntriesList());
+            ratis.accept(append);
+          };
+      long first = append.getEntries(0).getIndex();
+      // A leader's own log may still grow. Ratis takes index 0 for flushed from the start.
+      if (!division.getInfo().isLeader() && first >= log.getNextIndex() && first > 0) {
+        take.run();
+        return "";
       }
-
-      /** gRPC runs the handler of a vote or a transfer here. */
-      @Override
-      public void onHalfClose() {
-        synchronized (lock) {
-          super.onHalfClose();
-        }
+      boolean isRepetition =
+          log.contains(TermIndex.valueOf(append.getEntries(append.getEntriesCount() - 1)));
+      if (isRepetition && !state.writes().awaitDurable()) {
+        return SLOW_DISK;
       }
-    };
+      overwriting.lock();
+      try {
+        configurations.overwrite(take);
+      } finally {
+        overwriting.unlock();
+      }
+      return "";
+    }
   }
 
   /**
-   * Ratis acknowledges entries that its log has already, even if they are not durable yet.
-   *
-   * @return false if that took too long, and the call was closed. The leader will try again
+   * During an overwrite, a heartbeat could commit entries that are about to go, or that the disk
+   * lacks.
    */
-  private boolean awaitEarlierCopy(AppendEntriesRequestProto append, ServerCall<?, ?> call) {
-    ElectionState known = state;
-    TermIndex last = TermIndex.valueOf(append.getEntries(append.getEntriesCount() - 1));
-    long deadline = System.nanoTime() + FLUSH_TIMEOUT.toNanos();
-    while (known != null && isPending(known.division(), last)) {
-      if (deadline - System.nanoTime() < 0) {
-        call.close(Status.UNAVAILABLE.withDescription("its disk is slow"), new Metadata());
-        return false;
-      }
-      LockSupport.parkNanos(FLUSH_POLL.toNanos());
-    }
-    return true;
-  }
-
-  /** While a truncation is pending, the flush index can lie beyond the log. */
-  private static boolean isPending(RaftServer.Division division, TermIndex entry) {
-    if (!division.getInfo().getLifeCycleState().isRunning()) {
-      return false;
-    }
-    RaftLog log = division.getRaftLog();
-    long flushed = log.getFlushIndex();
-    return entry.getIndex() > log.getSnapshotIndex()
-        && log.contains(entry)
-        && (flushed < entry.getIndex() || flushed >= log.getNextIndex());
-  }
-
-  private void restoreConfigurations(AppendEntriesRequestProto append) {
-    ElectionState known = state;
-    for (LogEntryProto entry : append.getEntriesList()) {
-      if (known != null && entry.hasConfigurationEntry()) {
-        try {
-          known.adoptIfLogged(entry);
-        } catch (IOException e) {
-          throw new UncheckedIOException("cannot adopt the configuration of an append", e);
+  private void takeHeartbeat(AppendEntriesRequestProto heartbeat, Consumer<Object> ratis) {
+    if (overwriting.tryLock()) {
+      try {
+        if (!state.writes().isOverwritePending()) {
+          ratis.accept(heartbeat);
+          return;
         }
+      } finally {
+        overwriting.unlock();
       }
     }
+    ratis.accept(heartbeat.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build());
   }
 }

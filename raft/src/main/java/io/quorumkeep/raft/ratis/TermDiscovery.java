@@ -2,57 +2,57 @@
 package io.quorumkeep.raft.ratis;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerCallException;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.election.DiskRecovery;
+import io.quorumkeep.raft.election.TermReport;
+import io.quorumkeep.raft.election.Voters;
 import io.quorumkeep.raft.ratis.transport.RaftMembership;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out for {@link VoteGuard} what a member with a new disk may have forgotten.
- *
- * <p>Each quorum that the old disk was part of had other voters too. So this asks for terms until
- * the voters that have responded, with intact disks, intersect every quorum. The highest of their
- * terms is at least that of every leader so far, and the newest of their logs has every committed
- * entry. That log also says who the voters are, because the settings of this member may be old.
+ * Exchanges {@link TermReport}s. A member asks all others while it recovers from the loss of its
+ * disk, and asks the leader while its configuration is unconfirmed.
  */
 final class TermDiscovery implements Runnable {
   /** Open to all nodes of the cluster's CA, because a voter may not know a new member yet. */
   static final String METHOD = "ReportTerm";
 
   private static final Logger LOG = LoggerFactory.getLogger(TermDiscovery.class);
-  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
+
+  /**
+   * A first call includes a TLS handshake, which takes seconds in a JVM that is cold and short of
+   * CPU.
+   */
+  static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
   private final PeerId self;
   private final ByteString cluster;
   private final RaftMembership members;
   private final VoteGuard voteGuard;
-  private final Map<PeerId, TermReport> reports = new HashMap<>();
+  private final Set<PeerId> calling = ConcurrentHashMap.newKeySet();
 
-  /** They count as having responded, so that a node can join during an upgrade. */
-  private final Set<PeerId> olderBuilds = new HashSet<>();
+  /** Callers share a report that has not been begun, so few tasks wait while the log is locked. */
+  private @Nullable CompletableFuture<ByteString> nextReport;
+
+  private CompletableFuture<ByteString> lastReport =
+      CompletableFuture.completedFuture(ByteString.EMPTY);
 
   private volatile @Nullable Started started;
-  private volatile boolean asking;
 
   TermDiscovery(PeerId self, UUID clusterId, RaftMembership members, VoteGuard voteGuard) {
     this.self = self;
@@ -61,59 +61,79 @@ final class TermDiscovery implements Runnable {
     this.voteGuard = voteGuard;
   }
 
-  void start(
-      RaftServer.Division division, ConfigurationHistory configurations, PeerChannel channel) {
-    started = new Started(division, configurations, channel);
+  void start(ElectionState state, ConfigurationGuard configurations, PeerChannel channel) {
+    started = new Started(state, configurations, channel);
   }
 
   /** Answers {@link #METHOD}. The response is empty if this member cannot vouch for anything. */
-  CompletableFuture<ByteString> onRequest(ByteString askingCluster) {
+  synchronized CompletableFuture<ByteString> onRequest(ByteString askingCluster) {
     Started now = started;
     if (now == null || !askingCluster.equals(cluster) || voteGuard.isNew()) {
       return CompletableFuture.completedFuture(ByteString.EMPTY);
     }
-    // It may read the log.
-    return CompletableFuture.supplyAsync(() -> report(now));
+    if (nextReport == null) {
+      lastReport = lastReport.handleAsync((previous, failure) -> report(now));
+      nextReport = lastReport;
+    }
+    return nextReport.copy();
   }
 
   private ByteString report(Started now) {
-    RaftServer.Division division = now.division();
-    LogPosition last = ElectionState.lastEntry(division);
-    if (!division.getInfo().isAlive() || division.getRaftLog().getSnapshotIndex() > last.index()) {
-      return ByteString.EMPTY;
+    synchronized (this) {
+      nextReport = null;
     }
     try {
-      return new TermReport(
-              self,
-              division.getInfo().getCurrentTerm(),
-              last,
-              now.configurations().inForce(),
-              members.known().stream().filter(Peer::voter).toList())
-          .encode();
+      return now.state().atomically(() -> report(now.state(), now.configurations()));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the configurations in the log", e);
     }
   }
 
-  /** Asks all nodes that this member knows of, unless it is still waiting for the last round. */
+  private ByteString report(ElectionState state, ConfigurationGuard configurations)
+      throws IOException {
+    List<Voters> inForce = configurations.verify();
+    if (inForce.isEmpty() || !configurations.knowsCommitted() || state.isInstallingSnapshot()) {
+      return ByteString.EMPTY;
+    }
+    return new TermReport(
+            self,
+            state.division().getInfo().getCurrentTerm(),
+            ElectionState.lastEntry(state.division()),
+            inForce,
+            members.known().stream().filter(Peer::voter).toList())
+        .encode();
+  }
+
   @Override
   public void run() {
     Started now = started;
-    if (now == null || asking) {
+    if (now == null) {
       return;
     }
-    if (!voteGuard.isNew()) {
-      forget();
-    } else if (voteGuard.needsReports()) {
-      asking = true;
-      CompletableFuture<?>[] calls =
-          Stream.concat(members.known().stream(), members.reported().stream())
-              .map(Peer::id)
-              .distinct()
-              .filter(node -> !node.equals(self))
-              .map(node -> ask(now.channel(), node))
-              .toArray(CompletableFuture<?>[]::new);
-      var unused = CompletableFuture.allOf(calls).whenComplete((all, failure) -> endRound(failure));
+    if (voteGuard.isNew()) {
+      askAll(now);
+      return;
+    }
+    members.report(List.of());
+    PeerId leader = now.state().leader();
+    if (leader != null && now.configurations().awaitsConfirmation() && calling.add(leader)) {
+      var unused = ask(now, leader);
+    }
+  }
+
+  /** A silent node delays no question to another. */
+  private void askAll(Started now) {
+    boolean asksAll = calling.isEmpty();
+    CompletableFuture<?>[] calls =
+        Stream.concat(members.known().stream(), members.reported().stream())
+            .map(Peer::id)
+            .distinct()
+            .filter(node -> !node.equals(self) && calling.add(node))
+            .map(node -> ask(now, node))
+            .toArray(CompletableFuture<?>[]::new);
+    if (asksAll) {
+      var unused =
+          CompletableFuture.allOf(calls).thenRun(() -> voteGuard.update(DiskRecovery::onAllAsked));
     }
   }
 
@@ -129,78 +149,37 @@ final class TermDiscovery implements Runnable {
     return failure instanceof PeerCallException call && call.isUnknownMethod();
   }
 
-  private CompletableFuture<?> ask(PeerChannel channel, PeerId node) {
-    return channel
+  private CompletableFuture<?> ask(Started now, PeerId node) {
+    return now.channel()
         .call(node, METHOD, cluster, CALL_TIMEOUT)
         .handleAsync(
             (response, failure) -> {
-              accept(node, response, failure);
+              try {
+                if (isOlder(failure)) {
+                  voteGuard.update(recovery -> recovery.onOlderBuild(node));
+                } else if (response != null && !response.isEmpty()) {
+                  accept(now, node, TermReport.decode(response));
+                }
+              } catch (IOException | RuntimeException e) {
+                LOG.warn("cannot use the report of {}", node, e);
+              } finally {
+                calling.remove(node);
+              }
               return null;
             });
   }
 
-  private synchronized void accept(
-      PeerId node, @Nullable ByteString response, @Nullable Throwable failure) {
-    if (isOlder(failure)) {
-      olderBuilds.add(node);
-    } else if (response != null && !response.isEmpty()) {
-      TermReport report = parse(response);
-      if (report.sender().equals(node)) {
-        reports.put(node, report);
-      }
-    }
-    if (!reports.isEmpty()) {
-      evaluate();
-    }
-  }
-
-  private synchronized void endRound(@Nullable Throwable failure) {
-    if (failure != null) {
-      LOG.warn("cannot read the terms of the other members", failure);
-    } else if (reports.isEmpty() && !olderBuilds.isEmpty()) {
-      voteGuard.learn(new VoteGuard.Findings(0, LogPosition.NONE, /* fromAllVoters= */ false));
-    }
-    asking = false;
-  }
-
-  private void evaluate() {
-    TermReport newest =
-        reports.values().stream()
-            .reduce((one, other) -> other.last().isNewerThan(one.last()) ? other : one)
-            .orElseThrow();
-    members.report(newest.voters());
-    List<Voters> inForce = newest.configurations();
-    Set<PeerId> others = inForce.stream().flatMap(Voters::all).collect(Collectors.toSet());
-    others.remove(self);
-    Predicate<PeerId> responded = node -> reports.containsKey(node) || olderBuilds.contains(node);
-    if (inForce.stream().allMatch(voters -> voters.intersectsEveryQuorum(responded))) {
-      long term =
-          others.stream()
-              .map(node -> reports.getOrDefault(node, newest))
-              .mapToLong(TermReport::term)
-              .reduce(newest.last().term(), Math::max);
-      voteGuard.learn(
-          new VoteGuard.Findings(term, newest.last(), reports.keySet().containsAll(others)));
-    } else {
-      voteGuard.waitFor(
-          others.stream().filter(responded.negate()).map(PeerId::value).sorted().toList());
-    }
-  }
-
-  private synchronized void forget() {
-    reports.clear();
-    olderBuilds.clear();
-    members.report(List.of());
-  }
-
-  private static TermReport parse(ByteString response) {
-    try {
-      return TermReport.decode(response);
-    } catch (IOException e) {
-      throw new UncheckedIOException("another node sent a malformed report", e);
+  private void accept(Started now, PeerId node, TermReport report) {
+    voteGuard.update(
+        recovery -> {
+          recovery.onReport(node, report);
+          members.report(recovery.reportedVoters());
+        });
+    if (now.configurations().awaitsConfirmation() && report.sender().equals(now.state().leader())) {
+      now.configurations().confirm(report);
     }
   }
 
   private record Started(
-      RaftServer.Division division, ConfigurationHistory configurations, PeerChannel channel) {}
+      ElectionState state, ConfigurationGuard configurations, PeerChannel channel) {}
 }

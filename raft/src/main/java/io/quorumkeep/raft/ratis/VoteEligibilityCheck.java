@@ -2,16 +2,17 @@
 package io.quorumkeep.raft.ratis;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,7 @@ final class VoteEligibilityCheck implements Runnable {
   static final String METHOD = "HasHistory";
 
   private static final Logger LOG = LoggerFactory.getLogger(VoteEligibilityCheck.class);
-  private static final Duration CALL = Duration.ofSeconds(1);
+
   private static final int POLLS_UNTIL_WARNING = 40;
 
   private final VoteGuard voteGuard;
@@ -57,8 +58,10 @@ final class VoteEligibilityCheck implements Runnable {
   @Override
   public void run() {
     try {
-      if (voteGuard.poll(division.getStateMachine().getLastAppliedTermIndex())) {
-        if (!voteGuard.mayCampaign(ElectionState.lastEntry(division))) {
+      TermIndex applied = division.getStateMachine().getLastAppliedTermIndex();
+      if (voteGuard.poll(new LogPosition(applied.getTerm(), applied.getIndex()))) {
+        if (!voteGuard.isFirstElectionDue()
+            && ElectionState.lastEntry(division).equals(LogPosition.NONE)) {
           mayVote.ask();
         }
         return;
@@ -75,7 +78,7 @@ final class VoteEligibilityCheck implements Runnable {
 
   private CompletableFuture<Boolean> hasNoHistory(PeerId other) {
     return channel
-        .call(other, METHOD, ByteString.EMPTY, CALL)
+        .call(other, METHOD, ByteString.EMPTY, TermDiscovery.CALL_TIMEOUT)
         .handle((history, failure) -> failure == null && history.isEmpty());
   }
 

@@ -3,6 +3,8 @@ package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.election.VoteRequest;
+import io.quorumkeep.raft.election.VoteResponse;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -11,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /** The messages of an election. They are those of Ratis, so that older builds take part. */
 final class VoteMessages {
@@ -31,12 +34,11 @@ final class VoteMessages {
         .build();
   }
 
-  static RequestVoteReplyProto reply(
-      RequestVoteRequestProto request, boolean granted, long term, LogPosition last) {
+  static RequestVoteReplyProto reply(RequestVoteRequestProto request, VoteResponse response) {
     return RequestVoteReplyProto.newBuilder()
-        .setServerReply(replyHeader(request.getServerRequest(), granted))
-        .setTerm(term)
-        .setLastEntry(toProto(last))
+        .setServerReply(replyHeader(request.getServerRequest(), response.granted()))
+        .setTerm(response.term())
+        .setLastEntry(toProto(response.last()))
         .build();
   }
 
@@ -50,12 +52,34 @@ final class VoteMessages {
         .build();
   }
 
-  static LogPosition lastEntry(RequestVoteRequestProto request) {
-    return fromProto(request.getCandidateLastEntry());
+  static VoteRequest decode(RequestVoteRequestProto request) {
+    return new VoteRequest(
+        new PeerId(request.getServerRequest().getRequestorId().toStringUtf8()),
+        request.getCandidateTerm(),
+        fromProto(request.getCandidateLastEntry()),
+        request.getPreVote());
   }
 
-  static LogPosition lastEntry(RequestVoteReplyProto reply) {
-    return fromProto(reply.getLastEntry());
+  static VoteResponse decode(RequestVoteReplyProto reply) {
+    return new VoteResponse(
+        new PeerId(reply.getServerReply().getReplyId().toStringUtf8()),
+        reply.getServerReply().getSuccess(),
+        reply.getTerm(),
+        fromProto(reply.getLastEntry()));
+  }
+
+  /** Says what a failed call means, as the rest of a sentence about the voter. */
+  static String describe(Throwable failure) {
+    Status status = Status.fromThrowable(failure);
+    return switch (status.getCode()) {
+      case PERMISSION_DENIED -> "does not accept this node as a member";
+      case FAILED_PRECONDITION ->
+          status.getDescription() == null
+              ? "does not vote yet"
+              : "does not vote, because " + status.getDescription();
+      case UNAVAILABLE, DEADLINE_EXCEEDED -> "cannot be reached";
+      default -> "failed with " + status.getCode();
+    };
   }
 
   /** No entry has term 0. Ratis sends that for an empty log. */

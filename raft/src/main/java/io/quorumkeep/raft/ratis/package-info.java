@@ -5,20 +5,16 @@
  * <p>{@link io.quorumkeep.raft.ratis.RatisNode} starts a member. What it is made of: {@code
  * StartupRecovery} looks at the disk before anything can vote; {@code RatisStateMachine} feeds
  * committed entries to the {@link io.quorumkeep.raft.ReplicatedStateMachine}; {@code RatisLog}
- * proposes in process, without a client; {@code PeerServerCustomizer} decides who may speak to this
- * node, and carries {@link io.quorumkeep.raft.PeerChannel} on Ratis's own gRPC server. {@code
- * RatisProperties} are the settings that correctness rests on.
+ * proposes in process, without a client; {@code PeerAuthorizer} decides who may speak to this node.
+ * {@code RatisProperties} are the settings that correctness rests on.
  *
- * <p>Ratis brings its own copies of gRPC and protobuf; they do not leave this package.
+ * <p>Ratis brings its own copies of gRPC and protobuf; they do not leave this package and those
+ * below it.
  *
- * <p><b>A commit is announced and not logged.</b> Ratis would write an entry after each commit,
- * with an fsync on each node. That is off. Followers learn of a commit with the next entry, or at
- * once by a heartbeat if other nodes wait ({@code EagerCommitAppender}).
- *
- * <p><b>A snapshot holds nobody up.</b> A separate thread takes it while entries are applied
- * ({@code Snapshotter}), reads only files that the last one did not have, and drops the log
- * afterwards. Members take turns. A member that needs a snapshot gets it on a connection of its
- * own, in small pieces ({@code SnapshotSender}), because Ratis would keep most of it in memory.
+ * <p>No Raft message reaches Ratis directly. {@code RaftMessageFilter} refuses what a member with a
+ * new or outdated disk must not take. {@code Elections} then handles votes, by the rules in {@code
+ * io.quorumkeep.raft.election}, and {@code LeaderMessages} handles appends and snapshots. They
+ * change Ratis's role, term and configuration only through {@code ElectionState}.
  *
  * <p><b>Files of the store are read again, round after round</b> ({@code SnapshotScrubber}). Damage
  * on the disk is found while other members still have sound copies.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.snapshot;
 
+import io.quorumkeep.common.Fsync;
 import io.quorumkeep.common.Hashing;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.snapshot.SnapshotManifest.FileDigest;
@@ -30,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One snapshot on disk: {@code state/…} and {@code manifest}.
+ * One snapshot on disk: {@code state/…}, {@code configuration} and {@code manifest}.
  *
  * @param path the directory; its name says nothing
  */
@@ -38,6 +39,7 @@ public record SnapshotDirectory(Path path) {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotDirectory.class);
   private static final String MANIFEST = "manifest";
   private static final String STATE = "state";
+  private static final String CONFIGURATION = "configuration";
 
   /** What a receiver of snapshots leaves beside each file that it received. */
   private static final String SIDE_FILE_SUFFIX = ".md5";
@@ -82,6 +84,37 @@ public record SnapshotDirectory(Path path) {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot seal the snapshot " + path, e);
     }
+  }
+
+  /**
+   * Adds the cluster's members to a sealed snapshot that is not in use yet. Returns the new
+   * manifest.
+   */
+  public SnapshotManifest addConfiguration(byte[] configuration) throws IOException {
+    SnapshotManifest before = manifest();
+    Path file = path.resolve(CONFIGURATION);
+    Fsync.replace(file, configuration);
+    List<FileDigest> files = new ArrayList<>(before.files());
+    files.add(digest(file, () -> {}));
+    files.sort(Comparator.comparing(FileDigest::name));
+    SnapshotManifest after =
+        new SnapshotManifest(before.clusterId(), before.position(), before.applied(), files);
+    Fsync.replace(path.resolve(MANIFEST), after.toBytes());
+    return after;
+  }
+
+  /**
+   * What {@link #addConfiguration} has added; null if it was not called, or the file is damaged.
+   */
+  public byte @Nullable [] configuration() throws IOException {
+    FileDigest file =
+        manifest().files().stream()
+            .filter(each -> each.name().equals(CONFIGURATION))
+            .findAny()
+            .orElse(null);
+    return file != null && isSound(file, () -> {})
+        ? Files.readAllBytes(path.resolve(CONFIGURATION))
+        : null;
   }
 
   /** What the manifest says of each file; nothing if it cannot be read. */

@@ -7,16 +7,13 @@ import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ratis.ScriptedNetwork.Route;
-import io.quorumkeep.raft.ratis.transport.RaftMembership;
 import io.quorumkeep.raft.testing.TestCluster;
-import io.quorumkeep.raft.testing.TestPki;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -27,6 +24,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceStub;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -35,7 +33,6 @@ import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.AutoCloseableLock;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.awaitility.Awaitility;
@@ -110,7 +107,7 @@ class ElectionTest {
       cluster.settle(THREE);
       cluster.lead("n1");
       List<ManagedChannel> channels =
-          List.of(connect(cluster, "n1", "n2"), connect(cluster, "n1", "n3"));
+          List.of(cluster.files().connect("n1", "n2"), cluster.files().connect("n1", "n3"));
       try {
         preVote(cluster, channels.get(0), "n1", "n2");
         preVote(cluster, channels.get(1), "n1", "n3");
@@ -210,27 +207,6 @@ class ElectionTest {
   }
 
   @Test
-  void givenAppendThatIsNotDurable_whenItIsRepeated_thenItIsNotAcknowledgedBefore() {
-    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
-      RaftServer.Division third = lastSurvivor(cluster);
-      LogPosition last = ElectionState.lastEntry(third);
-      AppendEntriesRequestProto append = append(cluster, 100, last, entry());
-      CompletableFuture<Void> diskResponds = new CompletableFuture<>();
-      cluster.holdLogUntil(diskResponds);
-      try {
-        var unused = exchange(cluster, append);
-        cluster.await("the append", () -> ElectionState.lastEntry(third).isNewerThan(last));
-
-        assertThat(refusal(cluster, append)).isEqualTo("its disk is slow");
-        diskResponds.complete(null);
-        assertThat(exchange(cluster, append).join().getMatchIndex()).isEqualTo(last.index() + 1);
-      } finally {
-        diskResponds.complete(null);
-      }
-    }
-  }
-
-  @Test
   void givenAppendThatIsBeingTaken_whenAVoteWithoutItsEntriesArrives_thenItWaitsAndIsRefused() {
     try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
       RaftServer.Division third = lastSurvivor(cluster);
@@ -250,7 +226,7 @@ class ElectionTest {
             taking.complete(null);
             mayEnd.join();
           });
-      ManagedChannel channel = connect(cluster, "n2", "n3");
+      ManagedChannel channel = cluster.files().connect("n2", "n3");
       try {
         var unused = exchange(cluster, append(cluster, 100, last, entry()));
         cluster.await("the append", taking::isDone);
@@ -269,25 +245,39 @@ class ElectionTest {
     }
   }
 
+  /**
+   * n1 stands for a candidate that is suspended after its first request, so nobody else learns its
+   * term.
+   */
   @Test
-  void givenEntriesOfADeposedLeader_whenAConfigurationOverwritesThem_thenItCounts() {
-    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
-      RaftServer.Division third = lastSurvivor(cluster);
-      LogPosition last = ElectionState.lastEntry(third);
-      LogEntryProto.Builder withoutSecond = LogEntryProto.newBuilder();
-      for (String voter : List.of("n1", "n3")) {
-        withoutSecond
-            .getConfigurationEntryBuilder()
-            .addPeers(RaftMembership.toRatis(cluster.files().peer(voter)).getRaftPeerProto());
-      }
-      exchange(cluster, append(cluster, 100, last, entry())).join();
+  void givenVoteThatOnlyItsCandidateKnows_whenTheVoterHasLostItsDisk_thenItDoesNotVoteAgain() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 5, 5)) {
+      List<String> others = List.of("n2", "n3", "n4", "n5");
+      cluster.settle(cluster.running());
+      cluster.crash("n1");
+      cluster.network().mend("n1");
+      cluster
+          .network()
+          .apply(
+              new ScriptedNetwork.Rule() {
+                @Override
+                public @Nullable Object request(Route route, Object message) {
+                  return route.caller().equals("n1")
+                          || !List.of(route.caller(), route.callee()).contains("n3")
+                      ? message
+                      : null;
+                }
+              });
+      long term = cluster.write(List.of("n2", "n4", "n5")).term() + 1;
+      cluster.await("the first vote", () -> vote(cluster, "n1", term).equals("granted"));
 
-      exchange(cluster, append(cluster, 101, last, withoutSecond)).join();
+      cluster.wipe("n3");
+      cluster.network().apply(ScriptedNetwork.Rule.NONE);
+      cluster.start("n3");
+      cluster.settle(others);
 
-      cluster.await(
-          "the new members",
-          () ->
-              Members.of(cluster.node("n3").log().status().members()).equals(Members.parse("13")));
+      assertThat(vote(cluster, "n2", term)).contains("previous disk");
+      cluster.assertSafe(others);
     }
   }
 
@@ -554,41 +544,14 @@ class ElectionTest {
         .join();
   }
 
-  private static ManagedChannel connect(ScriptedCluster cluster, String from, String to) {
-    TestPki pki = cluster.files().pki();
-    return pki.connect(
-        cluster.files().peer(to).peerAddress(),
-        pki.issue("as-" + from, List.of("spiffe://test.quorumkeep/node/" + from)));
-  }
-
   /** Sends n3 an append in the name of n1. */
   private static CompletableFuture<AppendEntriesReplyProto> exchange(
       ScriptedCluster cluster, AppendEntriesRequestProto append) {
-    ManagedChannel channel = connect(cluster, "n1", "n3");
-    CompletableFuture<AppendEntriesReplyProto> reply = new CompletableFuture<>();
-    RaftServerProtocolServiceGrpc.newStub(channel)
-        .withDeadlineAfter(TestCluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-        .appendEntries(
-            new StreamObserver<>() {
-              @Override
-              public void onNext(AppendEntriesReplyProto answer) {
-                reply.complete(answer);
-              }
-
-              @Override
-              public void onError(Throwable failure) {
-                reply.completeExceptionally(failure);
-              }
-
-              @Override
-              public void onCompleted() {}
-            })
-        .onNext(append);
-    return reply.whenComplete((answer, failure) -> channel.shutdownNow());
+    return cluster.exchange("n1", "n3", RaftServerProtocolServiceStub::appendEntries, append);
   }
 
   private static Status.Code preVote(ScriptedCluster cluster, String from, String to) {
-    ManagedChannel channel = connect(cluster, from, to);
+    ManagedChannel channel = cluster.files().connect(from, to);
     try {
       return preVote(cluster, channel, from, to);
     } finally {
@@ -604,6 +567,21 @@ class ElectionTest {
       return Status.Code.OK;
     } catch (StatusRuntimeException e) {
       return e.getStatus().getCode();
+    }
+  }
+
+  /** Asks n3. */
+  private static String vote(ScriptedCluster cluster, String candidate, long term) {
+    ManagedChannel channel = cluster.files().connect(candidate, "n3");
+    try {
+      var reply =
+          RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+              .requestVote(request(cluster, candidate, "n3", term, false));
+      return reply.getServerReply().getSuccess() ? "granted" : "denied";
+    } catch (StatusRuntimeException e) {
+      return VoteMessages.describe(e);
+    } finally {
+      channel.shutdownNow();
     }
   }
 

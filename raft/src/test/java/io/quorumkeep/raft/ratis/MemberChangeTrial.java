@@ -6,6 +6,7 @@ import static io.quorumkeep.raft.ratis.MemberChangeCase.LEADER;
 import io.quorumkeep.raft.ratis.MemberChangeCase.Fault;
 import io.quorumkeep.raft.ratis.MemberChangeCase.Kind;
 import io.quorumkeep.raft.ratis.MemberChangeCase.Step;
+import io.quorumkeep.raft.ratis.storage.Configurations;
 import io.quorumkeep.raft.testing.TestCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,9 +103,11 @@ final class MemberChangeTrial {
   }
 
   private void survive() {
+    cluster.invariants().assertHold();
     hit();
     kind.absent().stream().filter(node -> !kind.lost().contains(node)).forEach(cluster::start);
     endure();
+    cluster.invariants().assertHold();
     if (plan.fault() == Fault.CRASH) {
       cluster.start(plan.victim());
     }
@@ -219,7 +222,7 @@ final class MemberChangeTrial {
     }
     List<String> heard = plan.victim().equals(LEADER) ? List.of(LEADER) : healthy;
     return kind != Kind.HEAL
-        && !Voters.of(cluster.node(LEADER).division().getRaftConf())
+        && !Configurations.voters(cluster.node(LEADER).division().getRaftConf())
             .isQuorum(id -> heard.contains(id.value()));
   }
 }

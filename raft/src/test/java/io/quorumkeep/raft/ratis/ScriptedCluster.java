@@ -8,7 +8,10 @@ import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.CommitEvidence;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
+import io.quorumkeep.raft.config.ElectionTimeouts;
 import io.quorumkeep.raft.config.RaftSettings;
+import io.quorumkeep.raft.ratis.storage.Configurations;
+import io.quorumkeep.raft.ratis.storage.NewDiskMarker;
 import io.quorumkeep.raft.storage.DurableDirectories;
 import io.quorumkeep.raft.testing.TestCluster;
 import java.io.IOException;
@@ -29,33 +32,45 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceStub;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Real members with default timeouts on a {@link ScriptedNetwork}. It remembers what they have
- * acknowledged, and drives changes of members as a node's coordinator does.
+ * Real members on a {@link ScriptedNetwork}. It remembers what they have acknowledged, and drives
+ * changes of members as a node's coordinator does.
  */
 final class ScriptedCluster implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(20);
 
   private final TestCluster files;
   private final int firstVoters;
-  private final ScriptedNetwork network = new ScriptedNetwork();
+  private final ElectionTimeouts timeouts;
   private final Map<String, RatisNode> running = new ConcurrentSkipListMap<>();
+  private final RaftInvariants invariants = new RaftInvariants(running);
+  private final ScriptedNetwork network = new ScriptedNetwork(invariants);
   private final Set<ByteString> acknowledged = ConcurrentHashMap.newKeySet();
   private final Set<String> wiped = ConcurrentHashMap.newKeySet();
   private final AtomicInteger writes = new AtomicInteger();
-  private volatile CompletableFuture<Void> logDisk = CompletableFuture.completedFuture(null);
+  private final Map<String, Runnable> heldLogs = new ConcurrentHashMap<>();
 
-  /** Makes n1 to n{@code size}, and starts the first voters. */
+  /** Makes n1 to n{@code size}, and starts the first voters, with default timeouts. */
   ScriptedCluster(Path directory, int firstVoters, int size) {
+    this(directory, firstVoters, size, ElectionTimeouts.DEFAULT);
+  }
+
+  ScriptedCluster(Path directory, int firstVoters, int size, ElectionTimeouts timeouts) {
+    this.timeouts = timeouts;
     this.files = new TestCluster(directory, size, TestCluster.snapshotEvery(1_000_000));
     this.firstVoters = firstVoters;
     files.peers().subList(0, firstVoters).forEach(peer -> start(peer.id().value()));
@@ -63,6 +78,10 @@ final class ScriptedCluster implements AutoCloseable {
 
   ScriptedNetwork network() {
     return network;
+  }
+
+  RaftInvariants invariants() {
+    return invariants;
   }
 
   TestCluster files() {
@@ -79,11 +98,15 @@ final class ScriptedCluster implements AutoCloseable {
 
   /** A first node that was alone is told of the others before it starts empty, as the docs say. */
   void start(String name) {
-    boolean listsAll = firstVoters == 1 && name.equals("n1") && wiped.contains(name);
+    start(name, firstVoters == 1 && name.equals("n1") && wiped.contains(name));
+  }
+
+  void start(String name, boolean listsAll) {
     RaftSettings settings =
         RaftSettings.builder(
                 files.clusterId(), files.peer(name), files.directory(name), files.pki().node(name))
             .initialPeers(listsAll ? files.peers() : files.peers().subList(0, firstVoters))
+            .electionTimeouts(timeouts)
             .bindHost("127.0.0.1")
             .limits(TestCluster.snapshotEvery(1_000_000))
             .allowNonDurableDirectories(true)
@@ -98,17 +121,27 @@ final class ScriptedCluster implements AutoCloseable {
                 Map.of(),
                 files.recordingHaltPolicy(name),
                 CommitEvidence.NONE,
-                new RatisNode.Hooks(this::force, List.of(network.at(name)))));
+                new RatisNode.Hooks(folder -> force(name, folder), List.of(network.at(name)))));
   }
 
   /** A log that begins a new file, as for a new term, is not durable until then. */
   void holdLogUntil(CompletableFuture<Void> done) {
-    logDisk = done;
+    running().forEach(name -> holdLogUntil(name, done));
   }
 
-  private void force(Path directory) {
+  void holdLogUntil(String name, CompletableFuture<Void> done) {
+    heldLogs.put(name, done::join);
+  }
+
+  void slowDownLog(String name) {
+    heldLogs.put(
+        name,
+        () -> new CompletableFuture<>().completeOnTimeout(name, 10, TimeUnit.MILLISECONDS).join());
+  }
+
+  private void force(String name, Path directory) {
     if (Thread.currentThread().getName().endsWith("LogWorker")) {
-      logDisk.join();
+      heldLogs.getOrDefault(name, () -> {}).run();
     }
     DurableDirectories.force(directory);
   }
@@ -146,7 +179,7 @@ final class ScriptedCluster implements AutoCloseable {
     return node != null && isAlive(node) && node.log().status().isLeader();
   }
 
-  private Optional<RatisNode> leaderAmong(Collection<String> names) {
+  Optional<RatisNode> leaderAmong(Collection<String> names) {
     return names.stream()
         .filter(this::leads)
         .map(this::node)
@@ -166,14 +199,48 @@ final class ScriptedCluster implements AutoCloseable {
             });
   }
 
+  /** Sends one message on a new stream, in the name of a node. */
+  <Q, A> CompletableFuture<A> exchange(
+      String from,
+      String to,
+      BiFunction<RaftServerProtocolServiceStub, StreamObserver<A>, StreamObserver<Q>> method,
+      Q request) {
+    ManagedChannel channel = files.connect(from, to);
+    CompletableFuture<A> reply = new CompletableFuture<>();
+    var stub =
+        RaftServerProtocolServiceGrpc.newStub(channel)
+            .withDeadlineAfter(TestCluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    StreamObserver<A> observer =
+        new StreamObserver<>() {
+          @Override
+          public void onNext(A answer) {
+            reply.complete(answer);
+          }
+
+          @Override
+          public void onError(Throwable failure) {
+            reply.completeExceptionally(failure);
+          }
+
+          @Override
+          public void onCompleted() {}
+        };
+    method.apply(stub, observer).onNext(request);
+    return reply.whenComplete((answer, failure) -> channel.shutdownNow());
+  }
+
   /** Waits until one of these nodes leads and commits an entry. */
   LogPosition write(Collection<String> names) {
+    return write(names, 0);
+  }
+
+  LogPosition write(Collection<String> names, int padding) {
     AtomicReference<LogPosition> written = new AtomicReference<>();
     persist(
         "a commit among " + names,
         names,
         () -> written.get() != null,
-        leader -> propose(leader, 0).thenAccept(written::set));
+        leader -> propose(leader, padding).thenAccept(written::set));
     return requireNonNull(written.get());
   }
 
@@ -187,7 +254,12 @@ final class ScriptedCluster implements AutoCloseable {
                 .allMatch(
                     name ->
                         files.stateMachine(name).applied().index() >= last.index()
-                            && Files.notExists(files.directory(name).resolve("new-disk"))));
+                            && !hasNewDisk(name)));
+    invariants.checkAll();
+  }
+
+  boolean hasNewDisk(String name) {
+    return new NewDiskMarker(files.directory(name)).exists();
   }
 
   void lead(String name) {
@@ -267,7 +339,7 @@ final class ScriptedCluster implements AutoCloseable {
     }
   }
 
-  /** Nothing acknowledged is lost, all nodes agree, no term had two leaders, and nobody halted. */
+  /** Nothing acknowledged is lost, all nodes agree, the invariants have held, and nobody halted. */
   void assertSafe(Collection<String> members) {
     Set<ByteString> promised = Set.copyOf(acknowledged);
     settle(members);
@@ -282,7 +354,7 @@ final class ScriptedCluster implements AutoCloseable {
       int common = Math.min(own.size(), log.size());
       assertThat(own.subList(0, common)).as(name).isEqualTo(log.subList(0, common));
     }
-    assertThat(network.leaders()).allSatisfy((term, leaders) -> assertThat(leaders).hasSize(1));
+    invariants.assertHold();
     assertThat(network.sendersToThemselves()).as("leaders that sent to themselves").isEmpty();
     assertThat(files.halts()).isEmpty();
   }
@@ -305,7 +377,9 @@ final class ScriptedCluster implements AutoCloseable {
             "leader " + division.getInfo().getLeaderId(),
             "last " + ElectionState.lastEntry(division),
             "committed " + division.getRaftLog().getLastCommittedIndex(),
-            Voters.of(division.getRaftConf()) + " at " + division.getRaftConf().getLogEntryIndex(),
+            Configurations.voters(division.getRaftConf())
+                + " at "
+                + division.getRaftConf().getLogEntryIndex(),
             node.electionProblem());
   }
 

@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
@@ -39,6 +41,23 @@ final class ScriptedNetwork {
     }
   }
 
+  /** Sees messages, whether they arrive or not. */
+  interface Observer {
+    void sent(Route route, Object request);
+
+    void handled(Route route, Object request);
+
+    /** Only for votes, and for appends with entries. */
+    void responding(Route route, Object request, Object response);
+  }
+
+  /**
+   * Marks a call that carries old messages. They are past all faults, so their sender may be down
+   * by now.
+   */
+  static final Metadata.Key<String> LATE =
+      Metadata.Key.of("late", Metadata.ASCII_STRING_MARSHALLER);
+
   record Route(String caller, String callee, String method) {}
 
   private final Set<String> deaf = ConcurrentHashMap.newKeySet();
@@ -47,6 +66,12 @@ final class ScriptedNetwork {
   private final Map<Long, Set<String>> leaders = new ConcurrentHashMap<>();
   private final Set<String> sendersToThemselves = ConcurrentHashMap.newKeySet();
   private volatile Rule rule = Rule.NONE;
+
+  private final Observer observer;
+
+  ScriptedNetwork(Observer observer) {
+    this.observer = observer;
+  }
 
   void deafen(String node) {
     deaf.add(node);
@@ -89,7 +114,7 @@ final class ScriptedNetwork {
           ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         String method = String.valueOf(call.getMethodDescriptor().getBareMethodName());
         Call<Q, A> scripted = new Call<>(call, new Route(caller(call), callee, method));
-        return scripted.listen(next.startCall(scripted, headers));
+        return scripted.listen(next.startCall(scripted, headers), headers.containsKey(LATE));
       }
     };
   }
@@ -120,6 +145,7 @@ final class ScriptedNetwork {
 
   private final class Call<Q, A> extends SimpleForwardingServerCall<Q, A> {
     private final Route route;
+    private final Map<Long, Object> unanswered = new ConcurrentHashMap<>();
     private volatile boolean losesRequests;
     private boolean losesResponses;
     private boolean sentHeaders;
@@ -139,7 +165,28 @@ final class ScriptedNetwork {
     }
 
     @Override
-    public synchronized void sendMessage(A message) {
+    public void sendMessage(A message) {
+      Object request =
+          unanswered.remove(
+              message instanceof AppendEntriesReplyProto reply
+                  ? reply.getServerReply().getCallId()
+                  : 0);
+      if (request != null) {
+        observer.responding(route, request, message);
+      }
+      deliver(message);
+    }
+
+    private void expectResponse(Object request) {
+      if (request instanceof RequestVoteRequestProto) {
+        unanswered.put(0L, request);
+      } else if (request instanceof AppendEntriesRequestProto append
+          && append.getEntriesCount() > 0) {
+        unanswered.put(append.getServerRequest().getCallId(), request);
+      }
+    }
+
+    private synchronized void deliver(A message) {
       if (responds() && rule.deliversResponse(route, message)) {
         super.sendMessage(message);
       } else {
@@ -177,7 +224,7 @@ final class ScriptedNetwork {
     }
 
     @SuppressWarnings("unchecked")
-    ServerCall.Listener<Q> listen(ServerCall.Listener<Q> next) {
+    ServerCall.Listener<Q> listen(ServerCall.Listener<Q> next, boolean isLate) {
       return new SimpleForwardingServerCallListener<>(next) {
         @Override
         public void onMessage(Q message) {
@@ -189,13 +236,16 @@ final class ScriptedNetwork {
               sendersToThemselves.add(route.caller());
             }
           }
+          observer.sent(route, message);
           boolean isOpen = !losesRequests && carries(route.caller(), route.callee());
-          Object arriving = isOpen ? rule.request(route, message) : null;
+          Object arriving = isLate ? message : isOpen ? rule.request(route, message) : null;
           if (arriving == null) {
             losesRequests = true;
             broken.add(Call.this);
           } else {
+            expectResponse(arriving);
             super.onMessage((Q) arriving);
+            observer.handled(route, arriving);
           }
         }
 

@@ -34,8 +34,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
+import org.slf4j.LoggerFactory;
 
 /**
  * Members called n1, n2, … in this process, on free ports of 127.0.0.1, with files below one
@@ -120,6 +122,13 @@ public final class TestCluster implements AutoCloseable {
 
   public TestPki pki() {
     return pki;
+  }
+
+  /** A connection on which a test speaks for a node. */
+  public synchronized ManagedChannel connect(String from, String to) {
+    return pki.connect(
+        peer(to).peerAddress(),
+        pki.issue("as-" + from, List.of("spiffe://" + TRUST_DOMAIN + "/node/" + from)));
   }
 
   public UUID clusterId() {
@@ -344,7 +353,10 @@ public final class TestCluster implements AutoCloseable {
   }
 
   public HaltPolicy recordingHaltPolicy(String node) {
-    return (reason, cause) -> halts.add(node + " " + reason);
+    return (reason, cause) -> {
+      LoggerFactory.getLogger(TestCluster.class).warn("{} halts while {}", node, reason, cause);
+      halts.add(node + " " + reason);
+    };
   }
 
   private static List<Peer> newPeers(int size) {

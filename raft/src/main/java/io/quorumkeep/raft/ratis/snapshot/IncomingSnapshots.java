@@ -109,7 +109,7 @@ final class IncomingSnapshots {
    *
    * @throws SnapshotDamagedException naming the file
    */
-  SnapshotManifest verify(ReplicatedStateMachine stateMachine) throws IOException {
+  SnapshotDirectory verify(ReplicatedStateMachine stateMachine) throws IOException {
     List<Path> transfers = transfers();
     if (transfers.isEmpty()) {
       throw new SnapshotDamagedException(directory, "has no snapshot from the leader");
@@ -125,7 +125,7 @@ final class IncomingSnapshots {
       stateMachine.verify(snapshots.get(0).state());
       snapshots.get(0).force();
       removeAllButFirst(transfers);
-      return manifest;
+      return snapshots.get(0);
     } catch (RuntimeException e) {
       new SnapshotDirectory(newest).delete();
       // The fault is the leader's, so it must not be in the cause chain.

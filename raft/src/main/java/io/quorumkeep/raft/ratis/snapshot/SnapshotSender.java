@@ -2,6 +2,7 @@
 package io.quorumkeep.raft.ratis.snapshot;
 
 import io.quorumkeep.common.DaemonThreads;
+import io.quorumkeep.raft.ratis.storage.BaseConfiguration;
 import io.quorumkeep.raft.ratis.storage.LostEntriesGuard;
 import io.quorumkeep.raft.ratis.storage.TermHistory;
 import java.util.UUID;
@@ -85,15 +86,14 @@ public final class SnapshotSender {
           RaftServerProtocolServiceGrpc.newStub(channel).installSnapshot(answers);
       for (InstallSnapshotRequestProto chunk :
           appender.newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {
-        if (!answers.await(1)) {
+        // The last chunk waits for all responses, so it is not sent to a follower that has the
+        // state.
+        if (!answers.await(chunk.getSnapshotChunk().getDone() ? MAX_UNANSWERED_CHUNKS : 1)) {
           break;
         }
-        call.onNext(
-            chunk.getSnapshotChunk().getRequestIndex() > 0
-                ? chunk
-                : chunk.toBuilder().setUnknownFields(LostEntriesGuard.attachment(terms)).build());
+        call.onNext(complete(chunk, snapshot));
       }
-      answers.await(MAX_UNANSWERED_CHUNKS);
+      answers.await(1);
       call.onCompleted();
       follower.setSnapshotIndex(snapshot.getIndex());
       follower.setAttemptedToInstallSnapshot();
@@ -107,6 +107,26 @@ public final class SnapshotSender {
     } finally {
       channel.shutdownNow();
     }
+  }
+
+  /**
+   * A follower on a build up to 0.4 adopts the configuration of any chunk at once. So only the last
+   * chunk has one, and it is that of the snapshot, unless that is unknown.
+   */
+  private InstallSnapshotRequestProto complete(
+      InstallSnapshotRequestProto chunk, SnapshotInfo snapshot) {
+    InstallSnapshotRequestProto.Builder request = chunk.toBuilder();
+    if (chunk.getSnapshotChunk().getRequestIndex() == 0) {
+      request.setUnknownFields(LostEntriesGuard.attachment(terms));
+    }
+    BaseConfiguration base =
+        snapshot instanceof SnapshotStore.SentFiles files ? files.configuration : null;
+    if (!chunk.getSnapshotChunk().getDone()) {
+      request.clearLastRaftConfigurationLogEntryProto();
+    } else if (base != null && base.isKnown()) {
+      request.setLastRaftConfigurationLogEntryProto(base.entry().toBuilder().clearTerm());
+    }
+    return request.build();
   }
 
   /** Counts what the follower has not answered yet. */

@@ -3,6 +3,7 @@ package io.quorumkeep.raft.ratis.snapshot;
 
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicatedStateMachine;
+import io.quorumkeep.raft.ratis.storage.BaseConfiguration;
 import io.quorumkeep.raft.snapshot.SnapshotDamagedException;
 import io.quorumkeep.raft.snapshot.SnapshotDirectory;
 import io.quorumkeep.raft.snapshot.SnapshotManifest;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -28,6 +30,7 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
+import org.apache.ratis.util.function.CheckedFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +64,14 @@ public final class SnapshotStore implements StateMachineStorage {
 
   private long receivedIndex = -1;
 
+  /** Null while no member runs. */
+  private volatile @Nullable CheckedFunction<LogPosition, BaseConfiguration, IOException>
+      configurations;
+
+  // Confined to the thread that is in receive.
+  private @Nullable BaseConfiguration sentConfiguration;
+  private @Nullable BaseConfiguration receivedConfiguration;
+
   /** What is in the files of the snapshot of the leader that was verified last. */
   private Set<FileDigest> verified = Set.of();
 
@@ -83,21 +94,28 @@ public final class SnapshotStore implements StateMachineStorage {
       return manifest.position().index();
     }
 
+    /** Null if the snapshot has no intact one. */
+    public @Nullable BaseConfiguration configuration() {
+      return info.configuration;
+    }
+
     long bytes() {
       return manifest.files().stream().mapToLong(FileDigest::sizeBytes).sum();
     }
   }
 
   /** What Ratis sends to another member. It asks for the list again before each piece. */
-  private static final class SentFiles extends FileListSnapshotInfo {
+  static final class SentFiles extends FileListSnapshotInfo {
     /** After the last piece, the other verifies and restores all of it, and asks for the log. */
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
+    final @Nullable BaseConfiguration configuration;
     private volatile boolean wasSent;
     private volatile long sentAtNanos;
 
-    SentFiles(List<FileInfo> files, TermIndex last) {
+    SentFiles(List<FileInfo> files, TermIndex last, @Nullable BaseConfiguration configuration) {
       super(files, last);
+      this.configuration = configuration;
     }
 
     @Override
@@ -110,6 +128,12 @@ public final class SnapshotStore implements StateMachineStorage {
     boolean isSent() {
       return wasSent && System.nanoTime() - sentAtNanos < LONGEST_PAUSE_NANOS;
     }
+  }
+
+  /** From now on, each new snapshot gets the configuration as of its last entry. */
+  public void takeConfigurationsFrom(
+      CheckedFunction<LogPosition, BaseConfiguration, IOException> source) {
+    configurations = source;
   }
 
   /** The newest snapshot whose manifest is sound, or null. */
@@ -207,6 +231,10 @@ public final class SnapshotStore implements StateMachineStorage {
     }
     try {
       approval.accept(position);
+      var source = configurations;
+      if (source != null) {
+        manifest = own.addConfiguration(source.apply(position).entry().toByteArray());
+      }
       return publish(own, manifest);
     } finally {
       own.delete();
@@ -279,14 +307,33 @@ public final class SnapshotStore implements StateMachineStorage {
   }
 
   /**
+   * Lets Ratis take a chunk. After the last one, Ratis calls {@link #verifyReceived} on the same
+   * thread.
+   *
+   * @param sent is added to a snapshot that has no configuration
+   * @return the snapshot's configuration; null unless it is now complete and verified
+   */
+  public @Nullable BaseConfiguration receive(BaseConfiguration sent, Runnable ratis) {
+    sentConfiguration = sent;
+    receivedConfiguration = null;
+    ratis.run();
+    return receivedConfiguration;
+  }
+
+  /**
    * Verifies a snapshot that came from the leader before it replaces those that are here, and
    * removes it if it is damaged.
    *
    * @throws SnapshotDamagedException naming the file
    */
   public synchronized void verifyReceived(ReplicatedStateMachine stateMachine) throws IOException {
-    SnapshotManifest manifest = incomingSnapshots.verify(stateMachine);
+    SnapshotDirectory snapshot = incomingSnapshots.verify(stateMachine);
+    SnapshotManifest manifest = snapshot.manifest();
     requireOurs(manifest);
+    if (sentConfiguration != null && snapshot.configuration() == null) {
+      manifest = snapshot.addConfiguration(sentConfiguration.entry().toByteArray());
+    }
+    receivedConfiguration = configurationOf(snapshot, manifest);
     verified = Set.copyOf(manifest.files());
     replacing = true;
     receivedIndex = manifest.position().index();
@@ -370,7 +417,18 @@ public final class SnapshotStore implements StateMachineStorage {
     return new Checkpoint(
         snapshot,
         manifest,
-        new SentFiles(files, TermIndex.valueOf(position.term(), position.index())));
+        new SentFiles(
+            files,
+            TermIndex.valueOf(position.term(), position.index()),
+            configurationOf(snapshot, manifest)));
+  }
+
+  private static @Nullable BaseConfiguration configurationOf(
+      SnapshotDirectory snapshot, SnapshotManifest manifest) throws IOException {
+    byte[] entry = snapshot.configuration();
+    return entry == null
+        ? null
+        : BaseConfiguration.of(manifest.position(), LogEntryProto.parseFrom(entry));
   }
 
   private static long indexOf(SnapshotDirectory snapshot) {

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
@@ -41,6 +42,7 @@ public final class Snapshotter implements AutoCloseable {
   private final ReplicatedStateMachine stateMachine;
   private final SnapshotStore snapshotStore;
   private final Supplier<RaftLog> log;
+  private final LongSupplier replayed;
   private final BiConsumer<String, Throwable> halt;
   private final ScheduledExecutorService thread;
 
@@ -50,16 +52,19 @@ public final class Snapshotter implements AutoCloseable {
   /**
    * Does nothing yet.
    *
+   * @param replayed the last entry that Ratis has passed to the state machine
    * @param halt is told what was being done when it failed
    */
   public Snapshotter(
       ReplicatedStateMachine stateMachine,
       SnapshotStore snapshotStore,
       Supplier<RaftLog> log,
+      LongSupplier replayed,
       BiConsumer<String, Throwable> halt) {
     this.stateMachine = stateMachine;
     this.snapshotStore = snapshotStore;
     this.log = log;
+    this.replayed = replayed;
     this.halt = halt;
     this.thread =
         Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("raft-snapshots"));
@@ -158,7 +163,7 @@ public final class Snapshotter implements AutoCloseable {
       snapshotStore.removeOld();
       long old = snapshotStore.endOfOldLog();
       if (old >= 0) {
-        log.get().purge(old).join();
+        purge(old);
       }
       return newest.index();
     } catch (CancellationException e) {
@@ -176,13 +181,21 @@ public final class Snapshotter implements AutoCloseable {
             index -> {
               try {
                 long newest = snapshotStore.keepNewest(this::pace);
-                log.get().purge(newest).join();
+                purge(newest);
                 return new RetainedHistory(newest, Math.max(0, log.get().getStartIndex()));
               } catch (IOException e) {
                 throw new UncheckedIOException("cannot remove older snapshots", e);
               }
             },
             thread);
+  }
+
+  /**
+   * After a restart, the state and so a snapshot can be ahead of the entries that Ratis has
+   * replayed. It would wait forever for one that was purged.
+   */
+  private void purge(long index) {
+    log.get().purge(Math.min(index, replayed.getAsLong())).join();
   }
 
   private void pace() {

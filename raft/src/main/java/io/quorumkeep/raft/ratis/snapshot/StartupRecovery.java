@@ -56,6 +56,13 @@ public final class StartupRecovery {
     requireState(last);
     closeGap(log);
     Checkpoint snapshot = snapshotStore.latest();
+    LogSegmentInspector kept =
+        snapshot == null ? log : log.continuing(snapshot.manifest().position());
+    if (kept.first() != log.first()) {
+      LOG.warn("removed the log files that the snapshot at entry {} has replaced", snapshotIndex());
+      last = kept.last();
+      requireMark(mark, kept, last);
+    }
     return snapshot != null && snapshot.index() > last.index()
         ? snapshot.manifest().position()
         : last;

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * <p>Ratis only logs a failed write, and on a full disk it replaces the file with an empty one. So
  * the file has a copy, which is durable before the entry counts as applied.
  */
-record ConfigurationFile(Path path) {
+public record ConfigurationFile(Path path) {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigurationFile.class);
 
   /** Field 1000, of type fixed32. */
@@ -30,12 +30,12 @@ record ConfigurationFile(Path path) {
 
   private static final int PREFIX_BYTES = Short.BYTES + Integer.BYTES;
 
-  static ConfigurationFile in(Path current) {
+  public static ConfigurationFile in(Path current) {
     return new ConfigurationFile(current.resolve("raft-meta.conf"));
   }
 
   /** Makes the entry durable, in place of whatever Ratis has written. */
-  void write(LogEntryProto entry) throws IOException {
+  public void write(LogEntryProto entry) throws IOException {
     byte[] bytes = withChecksum(entry.toByteArray());
     Fsync.replace(copy(), bytes);
     Fsync.replace(path, bytes);
@@ -73,6 +73,19 @@ record ConfigurationFile(Path path) {
         Fsync.replace(file, intact);
       }
     }
+  }
+
+  /** The entry, or the default instance if there is no file. Call {@link #repair} first. */
+  public LogEntryProto read() throws IOException {
+    byte[] bytes = readIntact(path);
+    return bytes == null
+        ? LogEntryProto.getDefaultInstance()
+        : LogEntryProto.parseFrom(Arrays.copyOfRange(bytes, PREFIX_BYTES, bytes.length));
+  }
+
+  public void delete() throws IOException {
+    Files.deleteIfExists(copy());
+    Files.deleteIfExists(path);
   }
 
   private Path copy() {

@@ -4,10 +4,12 @@ package io.quorumkeep.raft.ratis.storage;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedStateMachine;
+import io.quorumkeep.raft.storage.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -79,6 +81,52 @@ public final class LogSegmentInspector {
       }
     }
     return this;
+  }
+
+  /**
+   * Removes the entries that a snapshot from the leader has replaced. They remain after a crash
+   * during its installation, and builds up to 0.4 kept them if they reached beyond the snapshot.
+   *
+   * @return the log that continues the snapshot
+   */
+  public LogSegmentInspector continuing(LogPosition snapshot) throws IOException {
+    if (segments.isEmpty() || first() > snapshot.index() || snapshot.equals(at(snapshot.index()))) {
+      return this;
+    }
+    // A damaged file must not be taken for one that ends early.
+    verifyClosed();
+    List<Segment> later =
+        segments.stream().filter(each -> each.first() > snapshot.index()).toList();
+    // Entries that the leader sent after the snapshot begin a file.
+    LogPosition next = new LogSegmentInspector(later).at(snapshot.index() + 1);
+    List<Segment> kept = next != null && next.isNewerThan(snapshot) ? later : List.of();
+    List<Segment> replaced = new ArrayList<>(segments.subList(0, segments.size() - kept.size()));
+    if (kept.isEmpty()) {
+      // In this order, what another crash leaves is recognized again.
+      Collections.reverse(replaced);
+    }
+    for (Segment segment : replaced) {
+      Files.delete(segment.file());
+      DurableDirectories.force(segment.file().resolveSibling("."));
+    }
+    return new LogSegmentInspector(kept);
+  }
+
+  /** The last configuration entry up to an index, or null. */
+  public @Nullable LogEntryProto lastConfiguration(long upTo) {
+    List<LogEntryProto> found = new ArrayList<>();
+    for (int i = segments.size() - 1; i >= 0 && found.isEmpty(); i--) {
+      if (segments.get(i).first() <= upTo) {
+        read(
+            segments.get(i),
+            entry -> {
+              if (entry.hasConfigurationEntry() && entry.getIndex() <= upTo) {
+                found.add(entry);
+              }
+            });
+      }
+    }
+    return found.isEmpty() ? null : found.get(found.size() - 1);
   }
 
   /** The oldest first. */

@@ -11,6 +11,7 @@ import io.quorumkeep.raft.ratis.storage.TermHistory.Span;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -64,6 +65,13 @@ public final class LostEntriesGuard {
         .build();
   }
 
+  /** Reads an {@link #attachment}; empty if a request has none. */
+  public static List<Span> attached(UnknownFieldSet fields) {
+    return fields.getField(FIELD).getLengthDelimitedList().stream()
+        .flatMap(history -> TermHistory.decode(history.asReadOnlyByteBuffer()).stream())
+        .toList();
+  }
+
   /** Whether Ratis may see a message. After the first conflict it sees none. */
   public boolean admits(PeerId sender, Object message) {
     if (message instanceof AppendEntriesRequestProto append) {
@@ -85,12 +93,10 @@ public final class LostEntriesGuard {
 
   /** Both sides committed these entries, so the term of the sender does not matter. */
   private void checkAttachment(PeerId leader, UnknownFieldSet fields) {
-    for (ByteString history : fields.getField(FIELD).getLengthDelimitedList()) {
-      for (Span span : TermHistory.decode(history.asReadOnlyByteBuffer())) {
-        Span lost = terms.conflictWith(span);
-        if (lost != null) {
-          stop(leader, lost);
-        }
+    for (Span span : attached(fields)) {
+      Span lost = terms.conflictWith(span);
+      if (lost != null) {
+        stop(leader, lost);
       }
     }
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis.storage;
 
+import io.quorumkeep.common.Fsync;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
 import java.io.IOException;
@@ -96,6 +97,11 @@ public final class RatisStorageDirectory implements RaftStorageMetadataFile, Aut
     applied = ((RaftStorageImpl) storage).readRaftConfiguration();
     if (!file.holds(durable)) {
       file.write(durable);
+    }
+    // Ratis takes all that it reads for durable, but a killed process may not have fsynced it.
+    Path newest = LogSegmentInspector.in(directory).newest();
+    if (newest != null) {
+      Fsync.force(newest);
     }
     force();
     ((AtomicReference<RaftStorageMetadataFile>) FILE.get(HOLDER.get(storage))).set(this);

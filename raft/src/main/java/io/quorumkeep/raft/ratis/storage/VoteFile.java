@@ -21,15 +21,15 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
  * Ratis's {@code raft-meta}, the term and vote of this member, with a checksum as an extra
  * property. Ratis ignores it, so older builds read the file too, and write it without.
  */
-record VoteFile(Path path) {
+public record VoteFile(Path path) {
   private static final Set<String> LEGACY_KEYS = Set.of("term", "votedFor");
 
-  static VoteFile in(Path current) {
+  public static VoteFile in(Path current) {
     return new VoteFile(current.resolve("raft-meta"));
   }
 
   /** Replaces the file atomically. The caller syncs the directory. */
-  void write(RaftStorageMetadata vote) throws IOException {
+  public void write(RaftStorageMetadata vote) throws IOException {
     Path temporary = path.resolveSibling("raft-meta.tmp");
     Files.writeString(temporary, encode(vote), ISO_8859_1);
     Fsync.force(temporary);

@@ -3,12 +3,16 @@ package io.quorumkeep.raft.ratis.transport;
 
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.election.Voters;
+import io.quorumkeep.raft.ratis.storage.Configurations;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -43,15 +47,21 @@ public final class RaftMembership {
 
   /** The voters that a joint configuration adds. Call it after {@link #all}, to miss none. */
   public List<PeerId> promoting() {
+    return votersMissingFrom(Voters::previous);
+  }
+
+  /** The voters that a joint configuration removes, or makes listeners. */
+  public List<PeerId> demoting() {
+    return votersMissingFrom(Voters::current);
+  }
+
+  private List<PeerId> votersMissingFrom(Function<Voters, Set<PeerId>> half) {
     RaftConfiguration source = view().source();
-    Collection<RaftPeer> before = source == null ? List.of() : source.getPreviousPeers();
-    if (source == null || before.isEmpty()) {
+    if (source == null || source.getPreviousPeers().isEmpty()) {
       return List.of();
     }
-    return source.getCurrentPeers().stream()
-        .filter(peer -> before.stream().noneMatch(old -> old.getId().equals(peer.getId())))
-        .map(peer -> new PeerId(peer.getId().toString()))
-        .toList();
+    Voters voters = Configurations.voters(source);
+    return voters.all().filter(voter -> !half.apply(voters).contains(voter)).toList();
   }
 
   /** Members, where they are now, and introduced nodes. */

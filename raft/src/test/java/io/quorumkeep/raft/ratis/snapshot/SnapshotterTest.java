@@ -42,6 +42,7 @@ class SnapshotterTest {
             () -> {
               throw new IllegalStateException("there is no log to drop");
             },
+            () -> -1,
             (reason, cause) -> halts.add(cause));
     work.take().join();
   }

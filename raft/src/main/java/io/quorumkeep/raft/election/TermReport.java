@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.raft.ratis;
+package io.quorumkeep.raft.election;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.LogPosition;
@@ -21,10 +21,10 @@ import java.util.Set;
  * @param configurations those that may be in force
  * @param voters where the voters are reached
  */
-record TermReport(
+public record TermReport(
     PeerId sender, long term, LogPosition last, List<Voters> configurations, List<Peer> voters) {
 
-  ByteString encode() throws IOException {
+  public ByteString encode() throws IOException {
     ByteString.Output bytes = ByteString.newOutput();
     DataOutputStream out = new DataOutputStream(bytes);
     out.writeUTF(sender.value());
@@ -44,7 +44,7 @@ record TermReport(
     return bytes.toByteString();
   }
 
-  static TermReport decode(ByteString bytes) throws IOException {
+  public static TermReport decode(ByteString bytes) throws IOException {
     DataInputStream in = new DataInputStream(bytes.newInput());
     PeerId sender = new PeerId(in.readUTF());
     long term = in.readLong();
@@ -73,5 +73,16 @@ record TermReport(
       names.add(new PeerId(in.readUTF()));
     }
     return names;
+  }
+
+  /**
+   * Whether this report, from the current leader, shows that these were the voters as of a
+   * snapshot. After an election the log has a new configuration anyway, so only the leader of the
+   * snapshot's own term counts.
+   */
+  public boolean confirms(Voters claimed, LogPosition snapshot) {
+    return term == snapshot.term()
+        && !snapshot.isNewerThan(last)
+        && configurations.equals(List.of(claimed));
   }
 }

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.election;
+
+import io.quorumkeep.raft.PeerId;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What the other members have reported to one that has lost its disk. Not thread-safe.
+ *
+ * <p>Each quorum that the old disk was part of had other voters too. Once the reporting voters
+ * intersect every quorum, the highest of their terms is at least that of every leader so far, and
+ * the newest of their logs has every committed entry. That log also says who the voters are,
+ * because the settings of this member may be old.
+ *
+ * <p>A silent voter may be a candidate that holds a vote of the old disk, in a term that nobody
+ * else knows. It won a pre-vote first, which left a quorum in the term before ({@link VoterState}).
+ * So it is at most one term ahead.
+ */
+final class TermSurvey {
+  private final PeerId self;
+  private final Map<PeerId, TermReport> reports = new LinkedHashMap<>();
+
+  /**
+   * Builds up to 0.3 cannot report. They count as if they had, so that a node can join during an
+   * upgrade.
+   */
+  private final Set<PeerId> olderBuilds = new HashSet<>();
+
+  TermSurvey(PeerId self) {
+    this.self = self;
+  }
+
+  void add(TermReport report) {
+    reports.put(report.sender(), report);
+  }
+
+  void addOlderBuild(PeerId node) {
+    olderBuilds.add(node);
+  }
+
+  boolean hasOnlyOlderBuilds() {
+    return reports.isEmpty() && !olderBuilds.isEmpty();
+  }
+
+  /** The report with the newest log. */
+  Optional<TermReport> newest() {
+    return reports.values().stream()
+        .reduce((one, other) -> other.last().isNewerThan(one.last()) ? other : one);
+  }
+
+  /** The voters that have not responded. */
+  List<PeerId> awaited() {
+    return otherVoters(newest().stream()).filter(node -> !hasResponded(node)).toList();
+  }
+
+  /** Empty until enough voters have responded. */
+  Optional<Findings> findings() {
+    return newest().filter(this::coversEveryQuorum).map(this::findingsBy);
+  }
+
+  private boolean coversEveryQuorum(TermReport newest) {
+    return newest.configurations().stream()
+        .allMatch(voters -> voters.intersectsEveryQuorum(this::hasResponded));
+  }
+
+  private Findings findingsBy(TermReport newest) {
+    List<PeerId> voters = otherVoters(Stream.of(newest)).toList();
+    // A node may campaign by a configuration that the newest log does not have.
+    List<PeerId> candidates = otherVoters(reports.values().stream()).toList();
+    int unseenTerms = candidates.stream().allMatch(this::hasResponded) ? 0 : 1;
+    return new Findings(
+        highestTerm(voters, newest),
+        highestTerm(candidates, newest) + unseenTerms,
+        newest.last(),
+        reports.keySet().containsAll(voters));
+  }
+
+  private long highestTerm(List<PeerId> nodes, TermReport newest) {
+    return nodes.stream()
+        .mapToLong(node -> reports.getOrDefault(node, newest).term())
+        .reduce(newest.last().term(), Math::max);
+  }
+
+  private Stream<PeerId> otherVoters(Stream<TermReport> sources) {
+    return sources
+        .flatMap(report -> report.configurations().stream())
+        .flatMap(Voters::all)
+        .distinct()
+        .filter(node -> !node.equals(self));
+  }
+
+  private boolean hasResponded(PeerId node) {
+    return reports.containsKey(node) || olderBuilds.contains(node);
+  }
+}

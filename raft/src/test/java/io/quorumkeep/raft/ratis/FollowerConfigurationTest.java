@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.ratis;
+
+import static io.quorumkeep.raft.ratis.LoneFollower.at;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumkeep.raft.ratis.storage.ConfigurationFile;
+import io.quorumkeep.raft.ratis.storage.LostEntriesGuard;
+import io.quorumkeep.raft.ratis.storage.TermHistory;
+import io.quorumkeep.raft.ratis.storage.VoteFile;
+import io.quorumkeep.raft.testing.TestCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/**
+ * A node's configuration follows from its snapshot and its log, whatever else arrives or is stored.
+ */
+@Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
+class FollowerConfigurationTest {
+  private final LoneFollower n3;
+
+  FollowerConfigurationTest(@TempDir Path directory) throws IOException {
+    n3 = new LoneFollower(directory);
+  }
+
+  @AfterEach
+  void close() {
+    n3.close();
+  }
+
+  @Test
+  void givenLaterConfiguration_whenAnAppendIsRepeatedOrOverwritesIt_thenTheLogDecides()
+      throws IOException {
+    n3.append(1, at(1, 1), 1, "x 1234").join();
+
+    n3.append(1, at(1, 1), 1, "x").join();
+    assertThat(n3.members()).isEqualTo("1234");
+
+    n3.append(2, at(1, 1), 1, "13").join();
+    assertThat(n3.members()).isEqualTo("13");
+
+    n3.append(3, at(1, 1), 1, "x").join();
+    n3.awaitCampaignAmong("12");
+  }
+
+  @Test
+  void givenChunksThatInstallNothing_whenTheyNameOtherVoters_thenNothingChanges()
+      throws IOException {
+    n3.append(2, at(1, 1), 3, "1234 x").join();
+    LogEntryProto other = n3.entry(0, 0, "13");
+    var deposed = n3.snapshot(at(1, 1), null).setLastRaftConfigurationLogEntryProto(other);
+    var known = n3.snapshot(at(2, 3), null).setLastRaftConfigurationLogEntryProto(other);
+    var unfinished = n3.snapshot(at(2, 9), null).setLastRaftConfigurationLogEntryProto(other);
+    unfinished.getSnapshotChunkBuilder().setDone(false);
+
+    assertThat(n3.install(deposed).join()).isEqualTo(InstallSnapshotResult.NOT_LEADER);
+    assertThat(n3.install(known).join()).isEqualTo(InstallSnapshotResult.ALREADY_INSTALLED);
+    assertThat(n3.install(unfinished).join()).isEqualTo(InstallSnapshotResult.SUCCESS);
+
+    assertThat(n3.members()).isEqualTo("1234");
+    n3.restart();
+    n3.awaitCampaignAmong("124");
+  }
+
+  @Test
+  void givenSnapshotWithItsConfiguration_whenTheLeaderSendsALaterOne_thenTheSnapshotDecides()
+      throws IOException {
+    LogEntryProto voters = n3.entry(2, 5, "12345");
+    n3.install(
+            n3.snapshot(at(2, 9), voters)
+                .setLastRaftConfigurationLogEntryProto(n3.entry(0, 20, "1234")))
+        .join();
+    n3.append(2, at(2, 9), 10, "x").join();
+
+    n3.awaitCampaignAmong("1245");
+    n3.awaitApplied(10);
+    assertThat(stored().read()).as("for a rollback to 0.4").isEqualTo(voters);
+    n3.restart();
+    n3.awaitCampaignAmong("1245");
+  }
+
+  @Test
+  void givenOlderLeader_whenItsConfigurationIsAfterTheSnapshot_thenTheNodeWaitsForOneInTheLog()
+      throws IOException {
+    n3.install(fromOlderLeader(20)).join();
+    n3.append(2, at(2, 9), 10, "x").join();
+
+    n3.awaitUnknownVoters();
+    assertThat(n3.members()).isEqualTo("12345");
+    n3.awaitApplied(10);
+    n3.node().dropHistory(TestCluster.TIMEOUT).join();
+    n3.restart();
+    n3.awaitUnknownVoters();
+
+    n3.append(3, at(2, 10), 10, "1234").join();
+    n3.awaitCampaignAmong("124");
+  }
+
+  @Test
+  void givenOlderLeader_whenItsOwnConfigurationIsInTheSnapshot_thenItIsKept() throws IOException {
+    n3.install(fromOlderLeader(5)).join();
+
+    n3.restart();
+
+    n3.awaitCampaignAmong("1245");
+  }
+
+  @Test
+  void givenOlderBuildStoredAnotherConfiguration_whenTheNodeStarts_thenTheLogDecides()
+      throws IOException {
+    n3.append(1, at(1, 1), 3, "1234 x").join();
+    n3.stop();
+    stored().write(n3.entry(0, 2, "13"));
+    n3.start();
+    n3.awaitCampaignAmong("124");
+
+    n3.stop();
+    n3.writeSnapshot(n3.group(), at(1, 3), null);
+    stored().write(n3.entry(1, 0, "123"));
+    n3.start();
+    n3.awaitCampaignAmong("124");
+  }
+
+  @Test
+  void givenOlderSnapshotAndNoLog_whenTheNodeStarts_thenItTrustsOnlyAnEntryThatItApplied()
+      throws IOException {
+    n3.stop();
+    n3.writeSnapshot(n3.group(), at(2, 9), null);
+    VoteFile.in(n3.group().resolve("current")).write(RaftStorageMetadata.valueOf(2, null));
+    stored().delete();
+    n3.start();
+    n3.awaitUnknownVoters();
+
+    n3.stop();
+    stored().write(n3.entry(2, 5, "12345"));
+    n3.start();
+    n3.awaitCampaignAmong("1245");
+  }
+
+  @Test
+  void givenConfigurationThatTheLogLacks_whenTheNodeWouldCampaign_thenItFencesItself()
+      throws IOException {
+    ElectionState state = n3.node().electionState();
+    synchronized (state.logLock()) {
+      state.setConfiguration(LogProtoUtils.toRaftConfiguration(n3.entry(1, 1, "3")));
+    }
+
+    n3.cluster.await("the fence", () -> !n3.cluster.files().halts().isEmpty());
+    assertThat(n3.cluster.files().halts()).containsExactly("n3 checking the invariants of Raft");
+    assertThat(n3.node().log().status().term()).isEqualTo(1);
+  }
+
+  private ConfigurationFile stored() {
+    return ConfigurationFile.in(n3.group().resolve("current"));
+  }
+
+  /** The leader's term began at entry 5. */
+  private InstallSnapshotRequestProto.Builder fromOlderLeader(long configurationIndex)
+      throws IOException {
+    TermHistory terms = new TermHistory();
+    terms.record(TermHistory.Span.of(2, 5));
+    return n3.snapshot(at(2, 9), null)
+        .setUnknownFields(LostEntriesGuard.attachment(terms))
+        .setLastRaftConfigurationLogEntryProto(n3.entry(0, configurationIndex, "12345"));
+  }
+}
