@@ -4,7 +4,7 @@
 # This runs before the jobs, because sudo cannot ask for a password in the background.
 need_programs_of() { # JOB
   case $1 in
-    first | static | siem | "one "* | members* | "seeds "* | mutants | readme | "demo tour") ;;
+    first | static | siem | "one "* | members* | explore* | "seeds "* | mutants* | readme | "demo tour") ;;
     lint) need_npm ;;
     packages | libraries*) need_zip ;;
     slow_tests*) need_crypto_programs ;;
@@ -212,6 +212,11 @@ check_members() { # [PATTERN]
   run_unit_tests raft --include-classname '.*\.(MemberChangeEnumeration|Election)Test'
 }
 
+check_explore() { # [MINUTES]
+  maven_arguments=(-Dquorumkeep.sweep=25 "-Dquorumkeep.minutes=${1:-0}" "${maven_arguments[@]}")
+  run_unit_tests raft --include-classname '.*\.ExplorerTest'
+}
+
 check_ceph() {
   deploy/bin/clients ceph
   run_scenarios '.*\.CephIT'
@@ -231,7 +236,9 @@ check_released_package() {
 
 check_tool() { "deploy/bin/$1" "${@:2}"; }
 
-check_mutants() { mvn -B -ntp -Dquick=tests --projects node --also-make test-compile pitest:mutationCoverage -DfailWhenNoMutations=false; }
+check_mutants() { # [MODULE]
+  mvn -B -ntp -Dquick=tests --projects "${1:-node}" --also-make test-compile pitest:mutationCoverage -DfailWhenNoMutations=false
+}
 
 check_all_on_newest_jdk() {
   git clone -q . "$work/newest"

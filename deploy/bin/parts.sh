@@ -56,7 +56,7 @@ plan_part() { # PART
 plan_release() {
   client_tags=" go extra"
   plan_part all
-  plan_jobs release alone members ceph stores "seeds 10000" "seeds 10000 --disaster" "tool fuzz" "storm 60" \
+  plan_jobs release alone members "explore 60" ceph stores "seeds 10000" "seeds 10000 --disaster" "tool fuzz" "storm 60" \
     "tool chaos "{failover,members,sites,archive,age} "tool siem "{recipes,opensearch,syslog-ng} \
     "tool release" "tool release-check" released_package "tool control-plane" "tool fresh"{," --maven"} \
     all_on_newest_jdk mutants
@@ -64,7 +64,7 @@ plan_release() {
 
 # Whether some part has this job. Any single scenario is one too.
 is_job() ( # JOB
-  [[ ! $1 =~ ^(scenario\ [A-Za-z]+|clients(\ (long|go|extra))*)$ ]] || exit 0
+  [[ ! $1 =~ ^(scenario\ [A-Za-z]+|mutants\ raft|clients(\ (long|go|extra))*)$ ]] || exit 0
   plan_release
   for job in "${job_names[@]}"; do [ "$job" != "$1" ] || exit 0; done
   exit 1
