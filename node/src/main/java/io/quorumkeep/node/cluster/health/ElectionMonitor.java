@@ -134,8 +134,8 @@ public final class ElectionMonitor {
             .filter(voter -> !voter.equals(status.self()))
             .filter(voter -> lastHeard.getOrDefault(voter.value(), Instant.MIN).isBefore(recently))
             .collect(Collectors.partitioningBy(voter -> probe.isDeniedBy(voter, SILENT_AFTER)));
-    return new Voters(
-        all.size(), unheard.getOrDefault(false, List.of()), unheard.getOrDefault(true, List.of()));
+    List<PeerId> silent = unheard.getOrDefault(false, List.of());
+    return new Voters(status, silent, unheard.getOrDefault(true, List.of()));
   }
 
   /**
@@ -143,16 +143,19 @@ public final class ElectionMonitor {
    *
    * @param denying those that are connected, but do not know this node as a member
    */
-  private record Voters(int count, List<PeerId> silent, List<PeerId> denying) {
+  private record Voters(RaftStatus status, List<PeerId> silent, List<PeerId> denying) {
     boolean haveQuorum() {
-      return 2 * silent.size() < count;
+      return status.isQuorum(voter -> !silent.contains(voter));
     }
 
     @Override
     public String toString() {
+      long count = status.members().stream().filter(Peer::voter).count();
       return (count - silent.size() + " of " + count + " voters connected")
           + names(", no response from ", silent)
-          + names(", this node is not known as a member to ", denying);
+          + names(", this node is not known as a member to ", denying)
+          + names(", a majority is also needed without the incoming voter ", status.promoting())
+          + names(", a majority is also needed without the outgoing voter ", status.demoting());
     }
 
     private static String names(String prefix, List<PeerId> voters) {

@@ -27,12 +27,14 @@ class ElectionMonitorTest {
   private final ManualScheduler scheduler = new ManualScheduler();
   private @Nullable PeerId leader;
   private @Nullable PeerId outdated;
+  private List<PeerId> promoting = List.of();
+  private List<PeerId> demoting = List.of();
   private String cause = "n2 refused its vote";
   private List<String> responding = List.of("n2", "n4");
   private final ElectionMonitor monitor =
       new ElectionMonitor(
           new ElectionMonitor.Sources(
-              () -> new RaftStatus(SELF, leader, 1, 0, 0, MEMBERS),
+              () -> new RaftStatus(SELF, leader, 1, 0, 0, MEMBERS, promoting, demoting),
               () -> (peer, method, request, timeout) -> probe(peer, request),
               () -> cause,
               this::lastHeard),
@@ -116,6 +118,23 @@ class ElectionMonitorTest {
     pass(30);
 
     assertThat(monitor.stall()).contains(cause);
+  }
+
+  @Test
+  void givenJointConfiguration_whenOneHalfHasNoMajority_thenQuorumIsLostAndNothingIsStalled() {
+    promoting = List.of(new PeerId("n2"));
+    pass(61);
+    assertThat(monitor.problem()).contains("there is no quorum", "without the incoming voter n2");
+
+    demoting = promoting;
+    promoting = List.of();
+    pass(61);
+    assertThat(monitor.problem()).contains("there is no quorum", "without the outgoing voter n2");
+    assertThat(monitor.isStalled()).isFalse();
+
+    demoting = List.of(new PeerId("n3"));
+    pass(61);
+    assertThat(monitor.isStalled()).isTrue();
   }
 
   private void pass(int seconds) {
