@@ -133,6 +133,16 @@ final class ProxiedCluster implements AutoCloseable {
     members.set(members.indexOf(old), spare);
   }
 
+  /** Starts the next spare node as a further voter, and does not wait. */
+  NodeProcess add() {
+    NodeProcess spare = spares.remove();
+    admin().addMember(AddMemberRequest.newBuilder().setName(spare.name()).build());
+    spare.introduce(status());
+    spare.start();
+    members.add(spare);
+    return spare;
+  }
+
   /** Asks for a removal. It does not wait for the response, which a tripwire may hold back. */
   void remove(NodeProcess node) {
     RemoveMemberRequest request = RemoveMemberRequest.newBuilder().setName(node.name()).build();

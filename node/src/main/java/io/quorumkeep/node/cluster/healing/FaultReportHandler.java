@@ -10,6 +10,8 @@ import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.erasure.ErasureState;
 import io.quorumkeep.node.domain.feature.Features;
+import io.quorumkeep.node.domain.member.MemberState;
+import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.commit.InternalCommands;
@@ -22,6 +24,7 @@ import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,6 +48,7 @@ public final class FaultReportHandler implements PeerChannel.OpenHandler {
       InternalCommands commands,
       Supplier<ClusterFacts> facts,
       Supplier<Features> features,
+      Supplier<Membership> membership,
       Supplier<ErasureState> epochs,
       EpochSecrets secrets,
       TimeSource time) {}
@@ -130,7 +134,27 @@ public final class FaultReportHandler implements PeerChannel.OpenHandler {
         .allMatch(epoch -> deps.secrets().has(epoch.getKey(), clusterId, epoch.getValue()));
   }
 
+  /**
+   * Raft lists a joining node only once it has caught up, which it cannot do while it is fenced.
+   */
   private List<Peer> members() {
-    return deps.raft().get().log().status().members();
+    List<Peer> members = new ArrayList<>(deps.raft().get().log().status().members());
+    deps.membership()
+        .get()
+        .members()
+        .forEach(
+            (name, member) -> {
+              PeerId id = new PeerId(name);
+              if (member.state() == MemberState.JOINING
+                  && members.stream().map(Peer::id).noneMatch(id::equals)) {
+                members.add(
+                    new Peer(
+                        id,
+                        member.contact().peerAddress(),
+                        member.contact().clientAddress(),
+                        /* voter= */ false));
+              }
+            });
+    return members;
   }
 }

@@ -215,6 +215,7 @@ public record ReplicaServiceFactory(
             commands,
             stateMachine::facts,
             stateMachine::features,
+            stateMachine::membership,
             stateMachine::erasure,
             ports.vault().secrets(),
             ports.time()));
