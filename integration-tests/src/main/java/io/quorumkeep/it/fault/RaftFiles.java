@@ -28,6 +28,15 @@ public final class RaftFiles {
         .anyMatch(name -> name.startsWith("snapshot-") && !name.equals("snapshot-own"));
   }
 
+  /** The last entry in the node's newest snapshot, or -1. */
+  public static long snapshotIndex(NodeProcess node) {
+    return list(node, "sm")
+        .map(File::getName)
+        .mapToLong(name -> Long.parseLong(name.substring(name.lastIndexOf('-') + 1)))
+        .max()
+        .orElse(-1);
+  }
+
   /** The node that got a vote in the latest term. It is the leader, unless the vote was split. */
   public static Optional<NodeProcess> lastElected(List<NodeProcess> nodes) {
     return lastVote(nodes)

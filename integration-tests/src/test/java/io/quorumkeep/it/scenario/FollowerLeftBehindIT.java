@@ -136,14 +136,15 @@ class FollowerLeftBehindIT {
     }
   }
 
-  private static void createLargeKey(QuorumkeepAdmin admin) {
+  /** Its request has about 12 KiB. */
+  static void createLargeKey(QuorumkeepAdmin admin) {
     CreateKeyRequest.Builder key = CommonRequests.newKey(KEY + "-" + LARGE_KEYS.incrementAndGet());
     IntStream.range(0, 32).forEach(label -> key.putLabels("l" + label, "\u20ac".repeat(128)));
     admin.createKey(key.build());
   }
 
   /** The entries with which the files of its log begin. */
-  private static LongSummaryStatistics logFiles(NodeProcess node) {
+  static LongSummaryStatistics logFiles(NodeProcess node) {
     return Stream.of(node.data().resolve("raft/log").toFile().listFiles(File::isDirectory))
         .flatMap(group -> Stream.ofNullable(new File(group, "current").list()).flatMap(Stream::of))
         .map(LOG_FILE::matcher)
