@@ -19,10 +19,17 @@ import org.jspecify.annotations.Nullable;
  * deposed leader commit again.
  */
 public final class DiskRecovery {
+  private final PeerId self;
   private final TermSurvey survey;
 
   /** Where each member's log ended when it first reported. */
   private final Map<PeerId, LogPosition> logEnds = new HashMap<>();
+
+  /**
+   * Whether any member's first report has named this one as a voter. If none has, no election
+   * depends on the old disk.
+   */
+  private boolean wasVoter;
 
   private @Nullable Findings findings;
   private @Nullable PeerId leader;
@@ -30,12 +37,16 @@ public final class DiskRecovery {
   private long leaderCommit = -1;
 
   public DiskRecovery(PeerId self) {
+    this.self = self;
     this.survey = new TermSurvey(self);
   }
 
   /** Takes the report that came from the address of {@code node}, where another node may listen. */
   public void onReport(PeerId node, TermReport report) {
     if (report.sender().equals(node)) {
+      wasVoter |=
+          !logEnds.containsKey(node)
+              && report.configurations().stream().anyMatch(voters -> voters.contains(self));
       survey.add(report);
       onResponse(node, report.last());
     }
@@ -143,6 +154,6 @@ public final class DiskRecovery {
   }
 
   private long forgottenTerm(Findings found) {
-    return Math.max(found.voteTerm(), leaderTerm);
+    return Math.max(wasVoter ? found.voteTerm() : found.term(), leaderTerm);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import io.quorumkeep.raft.ratis.storage.RatisStorageDirectory;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicaFaultException;
@@ -11,9 +12,11 @@ import io.quorumkeep.raft.ratis.storage.ConfigurationHistory;
 import io.quorumkeep.raft.ratis.storage.Configurations;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /**
  * Keeps the configuration that Ratis holds equal to the one that follows from the snapshot and the
@@ -25,18 +28,24 @@ import org.apache.ratis.server.RaftServer;
 final class ConfigurationGuard {
   static final String UNKNOWN =
       "this node does not campaign, because its snapshot is from an older build, and it cannot tell"
-          + " who the voters are. Start the other voters, or see docs/operations/upgrades.md";
+          + " who the voters are. Start and upgrade the other voters; see docs/operations/upgrades.md";
 
   private final ElectionState state;
   private final RaftServer.Division division;
   private final ConfigurationHistory history;
   private final HaltPolicy haltPolicy;
+  private final RatisStorageDirectory files;
   private boolean isFenced;
 
-  ConfigurationGuard(ElectionState state, ConfigurationHistory history, HaltPolicy haltPolicy) {
+  ConfigurationGuard(
+      ElectionState state,
+      ConfigurationHistory history,
+      RatisStorageDirectory files,
+      HaltPolicy haltPolicy) {
     this.state = state;
     this.division = state.division();
     this.history = history;
+    this.files = files;
     this.haltPolicy = haltPolicy;
   }
 
@@ -131,6 +140,27 @@ final class ConfigurationGuard {
     }
   }
 
+  /** The last entry of the snapshot that this member started with, or last installed. */
+  LogPosition snapshot() {
+    return history.base().snapshot();
+  }
+
+  /** Answers another member that does not know the configuration of its snapshot. */
+  Optional<LogEntryProto> find(TermIndex snapshot) throws IOException {
+    return state.atomically(() -> history.find(snapshot));
+  }
+
+  /** Takes such an answer. */
+  void learn(LogPosition snapshot, LogEntryProto entry) throws IOException {
+    synchronized (state.logLock()) {
+      BaseConfiguration base = BaseConfiguration.stored(snapshot, entry);
+      if (base.isKnown() && !knowsCommitted() && snapshot.equals(snapshot())) {
+        history.rebase(base);
+        restore();
+      }
+    }
+  }
+
   boolean knowsCommitted() {
     return history.knowsCommitted();
   }
@@ -140,11 +170,13 @@ final class ConfigurationGuard {
   }
 
   /** Trusts the configuration that an older build has stored, if the leader reports the same. */
-  void confirm(TermReport leader) {
+  void confirm(TermReport leader) throws IOException {
     synchronized (state.logLock()) {
       BaseConfiguration base = history.base();
-      if (awaitsConfirmation()
+      if (history.inForce().isEmpty()
+          && base.awaitsConfirmation()
           && leader.confirms(Configurations.voters(base.configuration()), base.snapshot())) {
+        files.persistConfiguration(base.confirmed().entry());
         history.rebase(base.confirmed());
       }
     }

@@ -65,6 +65,7 @@ record RatisAssembly(
     Elections elections,
     StrangerPolicy strangers,
     TermDiscovery termDiscovery,
+    ConfigurationDiscovery configurationDiscovery,
     HistoryFile historyFile,
     LogScrubber logScrubber,
     HaltPolicy haltPolicy) {
@@ -133,6 +134,7 @@ record RatisAssembly(
             ballot,
             settings.electionTimeouts()),
         new TermDiscovery(settings.self().id(), settings.clusterId(), members, ballot),
+        new ConfigurationDiscovery(settings.clusterId(), members),
         history,
         new LogScrubber(
             group.resolve("current"), () -> mark.position().index(), snapshotStore::coveredIndex),
@@ -153,7 +155,7 @@ record RatisAssembly(
             state.division().getRaftConf(),
             state.division()::getRaftLog,
             () -> mark.position().index());
-    ConfigurationGuard configurations = new ConfigurationGuard(state, history, haltPolicy);
+    ConfigurationGuard configurations = new ConfigurationGuard(state, history, current, haltPolicy);
     snapshots.takeConfigurationsFrom(configurations::asOf);
     leaderMessages.start(
         new SerialAppends(state, configurations),
@@ -205,6 +207,7 @@ record RatisAssembly(
     handlers.put(
         TermDiscovery.METHOD,
         (PeerChannel.OpenHandler) (caller, cluster) -> termDiscovery.onRequest(cluster));
+    handlers.put(ConfigurationDiscovery.METHOD, configurationDiscovery::onRequest);
     handlers.put(StrangerPolicy.METHOD, (caller, nothing) -> strangers.onRequest());
     CompletableFuture<RaftServer> built = new CompletableFuture<>();
     handlers.put(

@@ -89,6 +89,7 @@ public final class RatisNode implements RaftNode {
   private final StaleDiskGuard staleDisks;
   private final Elections elections;
   private final ElectionState electionState;
+  private final ConfigurationGuard configurations;
   private final HistoryFile history;
   private final RatisStateMachine stateMachine;
   private final HighWaterMark mark;
@@ -108,6 +109,7 @@ public final class RatisNode implements RaftNode {
       ConfigurationGuard configurations)
       throws IOException {
     this.electionState = electionState;
+    this.configurations = configurations;
     this.division = electionState.division();
     this.server = division.getRaftServer();
     this.elections = parts.elections();
@@ -156,6 +158,7 @@ public final class RatisNode implements RaftNode {
     elections.start(electionState, configurations);
     parts.strangers().start(division, channel);
     parts.termDiscovery().start(electionState, configurations, channel);
+    parts.configurationDiscovery().start(electionState, configurations, channel);
     startWatches(settings, parts, otherFirst);
   }
 
@@ -170,6 +173,7 @@ public final class RatisNode implements RaftNode {
             parts.strangers(),
             new LeadershipWatchdog(electionState, settings.electionTimeouts()),
             parts.termDiscovery(),
+            parts.configurationDiscovery(),
             new VoteEligibilityCheck(ballot, parts.termDiscovery(), division, channel, otherFirst),
             new PeerAddressUpdater(server, members),
             new PeerConnectionWatchdog(
@@ -452,6 +456,10 @@ public final class RatisNode implements RaftNode {
 
   ElectionState electionState() {
     return electionState;
+  }
+
+  ConfigurationGuard configurations() {
+    return configurations;
   }
 
   private RaftStatus status() {

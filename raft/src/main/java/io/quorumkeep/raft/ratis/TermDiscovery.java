@@ -169,7 +169,7 @@ final class TermDiscovery implements Runnable {
             });
   }
 
-  private void accept(Started now, PeerId node, TermReport report) {
+  private void accept(Started now, PeerId node, TermReport report) throws IOException {
     voteGuard.update(
         recovery -> {
           recovery.onReport(node, report);

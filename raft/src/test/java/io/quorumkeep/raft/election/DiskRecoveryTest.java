@@ -65,6 +65,9 @@ class DiskRecoveryTest {
           b 5 4.7 abcd, c 5 4.7 abcd, d 6 4.7 abcd   | 6            | 6
           b 5 4.7 abc, c 5 3.7 abc>abcd              | 5            | 6
           d 6 3.7 abc>abcd, b 5 4.7 abc, c 5 4.7 abc | 5            | 6
+          # That does not concern a node that joins.
+          b 5 4.7 bcd, c 5 4.7 bcd, b 5 5.9 abcd     | 5            | 5
+          b 5 4.7 bcd bcd>abcd, c 5 4.7 bcd          | 5            | 6
           """)
   void givenReportsFromEveryQuorum_whenItCatchesUp_thenItRulesOutTheOldDisksTerms(
       String reports, long term, long forgotten) {

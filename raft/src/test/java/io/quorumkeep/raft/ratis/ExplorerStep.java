@@ -87,7 +87,11 @@ record ExplorerStep(Action action, String node, int amount) {
 
   /** Reads what {@link #format} writes. */
   static List<ExplorerStep> parse(String script) {
-    return Stream.of(script.split(";")).map(String::strip).map(ExplorerStep::parseStep).toList();
+    return Stream.of(script.split(";"))
+        .map(step -> step.strip().replaceAll(" +", " "))
+        .filter(step -> !step.isEmpty())
+        .map(ExplorerStep::parseStep)
+        .toList();
   }
 
   private static ExplorerStep parseStep(String text) {
@@ -106,7 +110,17 @@ record ExplorerStep(Action action, String node, int amount) {
       }
     }
     throw new IllegalArgumentException(
-        "\"" + text + "\" is not a step; ExplorerStep.Action lists them");
+        "\""
+            + text
+            + "\" is not a step. A NODE is n1 to n5, leader or same, and the steps are: "
+            + Stream.of(Action.values())
+                .map(ExplorerStep::usage)
+                .collect(Collectors.joining("; ")));
+  }
+
+  private static String usage(Action action) {
+    return new ExplorerStep(action, action.hasNode ? "NODE" : "", 0)
+        + (action.maxAmount == 0 ? "" : " 1.." + action.maxAmount);
   }
 
   static String format(List<ExplorerStep> script) {

@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import io.quorumkeep.raft.election.Voters;
+import io.quorumkeep.raft.ratis.storage.Configurations;
+import io.quorumkeep.raft.PeerId;
+import org.apache.ratis.server.protocol.TermIndex;
+import io.quorumkeep.raft.ratis.storage.NewDiskMarker;
+import java.util.List;
+import io.quorumkeep.raft.election.TermReport;
 import static io.quorumkeep.raft.ratis.LoneFollower.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -134,19 +141,62 @@ class FollowerConfigurationTest {
   }
 
   @Test
-  void givenOlderSnapshotAndNoLog_whenTheNodeStarts_thenItTrustsOnlyAnEntryThatItApplied()
+  void givenOlderSnapshot_whenTheNodeStarts_thenItTrustsOnlyAnEntryThatItApplied()
       throws IOException {
     n3.stop();
     n3.writeSnapshot(n3.group(), at(2, 9), null);
     VoteFile.in(n3.group().resolve("current")).write(RaftStorageMetadata.valueOf(2, null));
-    stored().delete();
+    stored().write(n3.entry(2, 5, "123"));
     n3.start();
+    n3.awaitUnknownVoters();
+
+    n3.append(2, at(2, 9), 10, "x").join();
+    n3.restart();
     n3.awaitUnknownVoters();
 
     n3.stop();
     stored().write(n3.entry(2, 5, "12345"));
     n3.start();
     n3.awaitCampaignAmong("1245");
+  }
+
+  @Test
+  void givenUnconfirmedVoters_whenTheLeaderReportsTheSame_thenTheyCountAlsoAfterARestart()
+      throws IOException {
+    n3.install(n3.snapshot(at(2, 9), n3.entry(0, 5, "1234"))).join();
+    n3.awaitApplied(9);
+    ConfigurationGuard guard = n3.node().configurations();
+
+    guard.confirm(reportOf("12345"));
+    assertThat(guard.verify()).isEmpty();
+    assertThat(guard.find(TermIndex.valueOf(2, 9))).isEmpty();
+
+    guard.confirm(reportOf("1234"));
+    n3.restart();
+    n3.awaitCampaignAmong("124");
+  }
+
+  @Test
+  void givenSnapshotOfAnotherMember_whenItAsks_thenOnlyAnEntryInThisLogIsAnswered()
+      throws IOException {
+    n3.append(1, at(1, 1), 1, "1234 x 12345").join();
+    ConfigurationGuard guard = n3.node().configurations();
+
+    assertThat(guard.find(TermIndex.valueOf(1, 3))).contains(n3.entry(1, 2, "1234"));
+    assertThat(guard.find(TermIndex.valueOf(2, 3))).isEmpty();
+    assertThat(guard.find(TermIndex.valueOf(1, 9))).isEmpty();
+  }
+
+  @Test
+  void givenTermsOfAnEarlierDisk_whenTheOnlyVoterCampaigns_thenItWinsNoneOfThem()
+      throws IOException {
+    n3.stop();
+    new NewDiskMarker(n3.cluster.files().directory("n3")).release(3);
+    n3.start();
+
+    n3.append(1, at(1, 1), 2, "3").join();
+
+    assertThat(n3.cluster.write(List.of("n3")).term()).isGreaterThan(3);
   }
 
   @Test
@@ -160,6 +210,12 @@ class FollowerConfigurationTest {
     n3.cluster.await("the fence", () -> !n3.cluster.files().halts().isEmpty());
     assertThat(n3.cluster.files().halts()).containsExactly("n3 checking the invariants of Raft");
     assertThat(n3.node().log().status().term()).isEqualTo(1);
+  }
+
+  private TermReport reportOf(String voters) {
+    Voters inForce =
+        Configurations.voters(LogProtoUtils.toRaftConfiguration(n3.entry(2, 5, voters)));
+    return new TermReport(new PeerId("n1"), 2, at(2, 9), List.of(inForce), List.of());
   }
 
   private ConfigurationFile stored() {

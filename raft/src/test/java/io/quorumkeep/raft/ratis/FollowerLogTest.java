@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import io.quorumkeep.raft.ReplicaFaultException;
+import io.quorumkeep.raft.snapshot.SnapshotDirectory;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.quorumkeep.raft.ratis.LoneFollower.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -161,6 +164,25 @@ class FollowerLogTest {
 
     assertThat(n3.node().division().getRaftLog().getStartIndex()).isEqualTo(5);
     assertThat(n3.last()).isEqualTo(at(2, 5));
+  }
+
+  @Test
+  void givenReplacedEntriesBeforeOnesOfAnotherTerm_whenTheNodeStarts_thenThoseAreNeverTrusted()
+      throws IOException {
+    n3.append(1, at(1, 1), 1, "x x x").join();
+    n3.append(3, at(1, 4), 1, "13").join();
+    n3.append(5, at(1, 1), 1, "").join();
+    n3.stop();
+
+    SnapshotDirectory earlier = n3.writeSnapshot(n3.group(), at(2, 4), n3.entry(2, 2, "1234"));
+    assertThatThrownBy(n3::start)
+        .isInstanceOf(ReplicaFaultException.class)
+        .hasMessageContaining("contradict the snapshot");
+
+    earlier.delete();
+    n3.writeSnapshot(n3.group(), at(4, 4), n3.entry(4, 2, "1234"));
+    n3.start();
+    assertThat(n3.last()).isEqualTo(at(4, 4));
   }
 
   @Test

@@ -4,11 +4,14 @@ package io.quorumkeep.raft.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ratis.ScriptedNetwork.Route;
 import io.quorumkeep.raft.ratis.storage.ConfigurationFile;
+import io.quorumkeep.raft.snapshot.SnapshotDirectory;
 import io.quorumkeep.raft.testing.TestCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -88,11 +91,7 @@ class MinorityTest {
       cluster.lead("n1");
       purge(cluster, THREE);
       cluster.crash("n3");
-      // A snapshot that is taken at the start has no configuration, like one of 0.4.
-      Path group = RatisNode.groupDirectory(cluster.files().settings("n3"));
-      ScriptedCluster.delete(group.resolve("sm"));
-      ConfigurationFile stored = ConfigurationFile.in(group.resolve("current"));
-      stored.write(stored.read().toBuilder().clearTerm().build());
+      makeOlder(cluster, "n3");
 
       cluster.start("n3");
 
@@ -109,6 +108,39 @@ class MinorityTest {
       cluster.lead("n3");
       cluster.assertSafe(THREE);
     }
+  }
+
+  @Test
+  void givenNewestLogWithoutKnownVoters_whenTheLeaderIsLost_thenTheOtherVoterSuppliesThem()
+      throws IOException {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      cluster.settle(THREE);
+      cluster.lead("n1");
+      purge(cluster, THREE);
+      cluster.network().isolate("n2");
+      cluster.settle(List.of("n1", "n3"));
+      TestCluster.atOnce(List.of("n1", "n3"), cluster::crash);
+      makeOlder(cluster, "n3");
+
+      cluster.start("n3");
+      cluster.network().mend("n2");
+
+      cluster.assertSafe(List.of("n2", "n3"));
+    }
+  }
+
+  /** Leaves the files as 0.4 does after it has installed a snapshot. */
+  private static void makeOlder(ScriptedCluster cluster, String node) throws IOException {
+    Path group = RatisNode.groupDirectory(cluster.files().settings(node));
+    try (Stream<Path> snapshots = Files.list(group.resolve("sm"))) {
+      SnapshotDirectory snapshot = new SnapshotDirectory(snapshots.findAny().orElseThrow());
+      LogPosition position = snapshot.manifest().position();
+      Files.delete(snapshot.path().resolve("manifest"));
+      Files.delete(snapshot.path().resolve("configuration"));
+      snapshot.seal(cluster.files().clusterId(), position, null, () -> {});
+    }
+    ConfigurationFile stored = ConfigurationFile.in(group.resolve("current"));
+    stored.write(stored.read().toBuilder().clearTerm().build());
   }
 
   /** Fills some log files, purges them, and returns the snapshots' index. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
+import io.quorumkeep.raft.election.Voters;
+import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 
 import io.quorumkeep.raft.LogPosition;
@@ -148,11 +150,14 @@ final class RaftInvariants implements ScriptedNetwork.Observer {
                 .atomically(
                     () -> {
                       if (!node.electionState().isInstallingSnapshot()) {
-                        checkLog(
-                            name,
-                            node.division(),
-                            !node.electionState().writes().isOverwritePending());
-                        checkConfiguration(name, node.division());
+                        // During an overwrite, only the entries that were sent or read earlier are
+                        // known.
+                        boolean isReadable = !node.electionState().writes().isOverwritePending();
+                        checkLog(name, node.division(), isReadable);
+                        if (isReadable
+                            || contents.containsKey(ElectionState.lastEntry(node.division()))) {
+                          checkConfiguration(name, node.division());
+                        }
                         checkLeader(name, node.division());
                       }
                       return name;
@@ -241,11 +246,27 @@ final class RaftInvariants implements ScriptedNetwork.Observer {
     if (node.getInfo().isLeader()) {
       long term = node.getInfo().getCurrentTerm();
       agree("one leader in a term", leaders, term, name);
+      checkElection(name, term);
       for (TermIndex entry : committedBy.headMap(term).values()) {
         if (!node.getRaftLog().contains(entry)
             && entry.getIndex() > node.getRaftLog().getSnapshotIndex()) {
           violated("leader completeness", name + " leads term " + term + " without " + entry);
         }
+      }
+    }
+  }
+
+  /** A leader that the others' votes did not suffice for has counted its own. */
+  private void checkElection(String leader, long term) {
+    var first = configurations.ceilingEntry(TermIndex.valueOf(term, 0));
+    if (first != null && first.getKey().getTerm() == term) {
+      Voters voters = Configurations.voters(first.getValue());
+      Predicate<PeerId> votedForIt = voter -> leader.equals(votes.get(voter + " in " + term));
+      if (!voters.isQuorum(votedForIt)) {
+        agree("one vote in a term", votes, leader + " in " + term, leader);
+      }
+      if (!voters.isQuorum(votedForIt)) {
+        violated("a quorum elects", leader + " leads term " + term + " without one of " + voters);
       }
     }
   }

@@ -170,7 +170,7 @@ final class ScriptedNetwork {
           unanswered.remove(
               message instanceof AppendEntriesReplyProto reply
                   ? reply.getServerReply().getCallId()
-                  : 0);
+                  : 0L);
       if (request != null) {
         observer.responding(route, request, message);
       }

@@ -49,18 +49,21 @@ public final class ConfigurationRecovery {
     }
     BaseConfiguration own = snapshot.configuration();
     if (own != null) {
-      return own;
+      return stored.equals(own.confirmed().entry()) ? own.confirmed() : own;
     }
     LogPosition position = snapshot.manifest().position();
     LogEntryProto logged = log.lastConfiguration(position.index());
-    if (logged != null && logged.getTerm() == position.term()) {
-      return BaseConfiguration.of(position, logged);
+    if (logged != null) {
+      return BaseConfiguration.stored(position, logged);
+    }
+    if (!log.last().equals(LogPosition.NONE)) {
+      return BaseConfiguration.stored(position, stored);
     }
     // After a restore, the only member of the new cluster starts with nothing but a snapshot.
-    boolean isFounder =
-        !stored.hasConfigurationEntry() && startsAlone && log.last().equals(LogPosition.NONE);
-    return isFounder
-        ? BaseConfiguration.initial(position)
-        : BaseConfiguration.stored(position, stored);
+    if (startsAlone && !stored.hasConfigurationEntry()) {
+      return BaseConfiguration.initial(position);
+    }
+    // Otherwise the snapshot was just installed, and a crash may have left the entry from before.
+    return BaseConfiguration.stored(position, stored.toBuilder().clearTerm().build());
   }
 }

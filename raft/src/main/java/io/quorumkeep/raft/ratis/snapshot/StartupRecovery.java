@@ -57,7 +57,9 @@ public final class StartupRecovery {
     closeGap(log);
     Checkpoint snapshot = snapshotStore.latest();
     LogSegmentInspector kept =
-        snapshot == null ? log : log.continuing(snapshot.manifest().position());
+        snapshot == null
+            ? log
+            : log.continuing(snapshot.manifest().position(), mark.position().index());
     if (kept.first() != log.first()) {
       LOG.warn("removed the log files that the snapshot at entry {} has replaced", snapshotIndex());
       last = kept.last();

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -71,18 +72,37 @@ public final class ConfigurationHistory {
    * The last committed configuration, if that is known, and all later ones. The latest comes last.
    */
   public List<RaftConfiguration> inForce() throws IOException {
+    List<LogEntryProto> entries = entriesInForce();
+    return entries.isEmpty() && base.isInitial()
+        ? List.of(initial)
+        : entries.stream().map(LogProtoUtils::toRaftConfiguration).toList();
+  }
+
+  /**
+   * The configuration as of a committed entry, if this member has that entry, and the configuration
+   * may still be in force.
+   */
+  public Optional<LogEntryProto> find(TermIndex entry) throws IOException {
+    if (!log.get().contains(entry) && log.get().getLastCommittedIndex() < entry.getIndex()) {
+      return Optional.empty();
+    }
+    return entriesInForce().stream()
+        .filter(each -> each.getIndex() <= entry.getIndex())
+        .reduce((earlier, later) -> later);
+  }
+
+  private List<LogEntryProto> entriesInForce() throws IOException {
     commit(Math.max(log.get().getLastCommittedIndex(), highWaterMark.getAsLong()));
     List<LogEntryProto> entries = read(log.get().getNextIndex() - 1);
     cache.clear();
     expect(entries);
     if (!committed.isEmpty()) {
       entries.add(0, committed.lastEntry().getValue());
-    } else if (base.isInitial() && entries.isEmpty()) {
-      return List.of(initial);
+
     } else if (base.isKnown() && !base.isInitial()) {
       entries.add(0, base.entry());
     }
-    return entries.stream().map(LogProtoUtils::toRaftConfiguration).toList();
+    return entries;
   }
 
   /** The configuration for a new snapshot. Afterward the log up to there may be purged. */

@@ -87,9 +87,12 @@ public final class LogSegmentInspector {
    * Removes the entries that a snapshot from the leader has replaced. They remain after a crash
    * during its installation, and builds up to 0.4 kept them if they reached beyond the snapshot.
    *
+   * @param committed the high-water mark
    * @return the log that continues the snapshot
+   * @throws ReplicaFaultException if later entries may or may not belong to those that were
+   *     replaced
    */
-  public LogSegmentInspector continuing(LogPosition snapshot) throws IOException {
+  public LogSegmentInspector continuing(LogPosition snapshot, long committed) throws IOException {
     if (segments.isEmpty() || first() > snapshot.index() || snapshot.equals(at(snapshot.index()))) {
       return this;
     }
@@ -99,6 +102,10 @@ public final class LogSegmentInspector {
         segments.stream().filter(each -> each.first() > snapshot.index()).toList();
     // Entries that the leader sent after the snapshot begin a file.
     LogPosition next = new LogSegmentInspector(later).at(snapshot.index() + 1);
+    if (next != null && next.term() > snapshot.term() && next.index() > committed) {
+      throw ReplicaFaultException.damaged(
+          later.get(0).file() + " follows entries that contradict the snapshot at " + snapshot);
+    }
     List<Segment> kept = next != null && next.isNewerThan(snapshot) ? later : List.of();
     List<Segment> replaced = new ArrayList<>(segments.subList(0, segments.size() - kept.size()));
     if (kept.isEmpty()) {

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.raft.ratis;
+
+import com.google.protobuf.ByteString;
+import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.Peer;
+import io.quorumkeep.raft.PeerChannel;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.ratis.transport.RaftMembership;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the other members for the configuration of a snapshot that has none, while there is no
+ * leader. This member may have the newest log of a majority, and then only it can be elected.
+ */
+final class ConfigurationDiscovery implements Runnable {
+  /**
+   * The request has the cluster's ID and the snapshot's position. The response is a log entry, or
+   * empty.
+   */
+  static final String METHOD = "ReportConfiguration";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ConfigurationDiscovery.class);
+
+  private final ByteString cluster;
+  private final RaftMembership members;
+  private final Set<PeerId> calling = ConcurrentHashMap.newKeySet();
+  private final Set<PeerId> answering = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable Started started;
+
+  ConfigurationDiscovery(UUID clusterId, RaftMembership members) {
+    this.cluster = ByteString.copyFromUtf8(clusterId.toString());
+    this.members = members;
+  }
+
+  void start(ElectionState state, ConfigurationGuard configurations, PeerChannel channel) {
+    started = new Started(state, configurations, channel);
+  }
+
+  /** Answers {@link #METHOD}, one call of each member at a time. */
+  CompletableFuture<ByteString> onRequest(PeerId caller, ByteString request) {
+    Started now = started;
+    if (now == null || !request.startsWith(cluster) || !answering.add(caller)) {
+      return CompletableFuture.completedFuture(ByteString.EMPTY);
+    }
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            TermIndexProto snapshot =
+                TermIndexProto.parseFrom(request.substring(cluster.size()).toByteArray());
+            return now.configurations()
+                .find(TermIndex.valueOf(snapshot))
+                .map(entry -> ByteString.copyFrom(entry.toByteArray()))
+                .orElse(ByteString.EMPTY);
+          } catch (IOException e) {
+            throw new UncheckedIOException("cannot look up a configuration for " + caller, e);
+          } finally {
+            answering.remove(caller);
+          }
+        });
+  }
+
+  @Override
+  public void run() {
+    Started now = started;
+    if (now != null && now.state().leader() == null && !now.configurations().knowsCommitted()) {
+      for (Peer member : members.known()) {
+        if (!member.id().equals(now.state().self()) && calling.add(member.id())) {
+          ask(now, member.id());
+        }
+      }
+    }
+  }
+
+  private void ask(Started now, PeerId member) {
+    LogPosition snapshot = now.configurations().snapshot();
+    byte[] position = TermIndex.valueOf(snapshot.term(), snapshot.index()).toProto().toByteArray();
+    var unused =
+        now.channel()
+            .call(
+                member,
+                METHOD,
+                cluster.concat(ByteString.copyFrom(position)),
+                TermDiscovery.CALL_TIMEOUT)
+            .whenCompleteAsync(
+                (response, failure) -> {
+                  try {
+                    if (failure == null) {
+                      now.configurations()
+                          .learn(snapshot, LogEntryProto.parseFrom(response.toByteArray()));
+                    }
+                  } catch (IOException | RuntimeException e) {
+                    LOG.warn("cannot use the configuration from {}", member, e);
+                  } finally {
+                    calling.remove(member);
+                  }
+                });
+  }
+
+  private record Started(
+      ElectionState state, ConfigurationGuard configurations, PeerChannel channel) {}
+}
