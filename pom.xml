@@ -749,6 +749,8 @@
           <excludedGroups>sweep,slow</excludedGroups>
           <!-- PIT starts a JVM for each class. -->
           <parseSurefireArgLine>false</parseSurefireArgLine>
+          <!-- Otherwise it takes the property of that name, and drops the files of flags in it. -->
+          <argLine>-ea</argLine>
           <jvmArgs>-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xmx512m</jvmArgs>
           <outputFormats>HTML,XML</outputFormats>
         </configuration>
