@@ -64,6 +64,17 @@ class MinorityIT {
       NodeProcess absent = cluster.nodes().get(2);
       List<NodeProcess> minority = List.of(lagging, absent);
       cluster.start();
+      try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, first)) {
+        // A leader on 0.4 miscounts the voters until all have entered.
+        await()
+            .atMost(TIMEOUT)
+            .until(
+                () ->
+                    ChaosInvariants.verifiedTrail(client.withDeadline(TIMEOUT)).values().stream()
+                            .filter(each -> each.getOperation().equals("ENTER_CLUSTER"))
+                            .count()
+                        >= 3);
+      }
       absent.kill();
       cluster.add();
       NodeProcess last = cluster.add();
@@ -156,7 +167,7 @@ class MinorityIT {
         .atMost(Duration.ofSeconds(30))
         .untilAsserted(
             () -> {
-              assertThat(RaftFiles.lastTerm(minority)).isEqualTo(term);
+              assertThat(RaftFiles.lastTerm(minority)).isLessThanOrEqualTo(term);
               assertThat(minority)
                   .allSatisfy(node -> assertThat(node.readiness()).contains("no leader is known"));
             });

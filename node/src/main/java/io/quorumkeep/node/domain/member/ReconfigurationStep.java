@@ -106,10 +106,13 @@ public sealed interface ReconfigurationStep {
    * does not count, so that another votes before that.
    */
   private static boolean isWanted(Member member, Membership membership, LeaderView visibility) {
+    // An initial member is not in the membership until it has reported its address.
     long staying =
-        membership.members().entrySet().stream()
-            .filter(each -> visibility.votes(each.getKey()))
-            .filter(each -> each.getValue().state() != MemberState.LEAVING)
+        visibility.seats().stream()
+            .map(RaftPeerSlot::name)
+            .filter(visibility::votes)
+            .map(membership.members()::get)
+            .filter(voter -> voter == null || voter.state() != MemberState.LEAVING)
             .count();
     long candidates =
         membership.members().entrySet().stream()

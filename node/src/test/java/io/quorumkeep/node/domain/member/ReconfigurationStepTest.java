@@ -42,6 +42,19 @@ class ReconfigurationStepTest {
   }
 
   @Test
+  void givenInitialVoterThatNeverEntered_whenTwoComeIn_thenFiveVote() {
+    seats.addAll(List.of(seat("n2", true), seat("n3", true)));
+    start("n1", "n2");
+    down.add("n3");
+
+    invite("n4", "");
+    invite("n5", "");
+    settle();
+
+    assertThat(voters()).hasSize(5);
+  }
+
+  @Test
   void givenDeadMember_whenReplaced_thenItLeavesAfterTheNewOneVotes() {
     three();
     down.add("n2");
