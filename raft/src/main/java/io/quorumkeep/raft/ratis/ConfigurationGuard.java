@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import io.quorumkeep.raft.ratis.storage.RatisStorageDirectory;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicaFaultException;
@@ -10,6 +9,7 @@ import io.quorumkeep.raft.election.Voters;
 import io.quorumkeep.raft.ratis.storage.BaseConfiguration;
 import io.quorumkeep.raft.ratis.storage.ConfigurationHistory;
 import io.quorumkeep.raft.ratis.storage.Configurations;
+import io.quorumkeep.raft.ratis.storage.RatisStorageDirectory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

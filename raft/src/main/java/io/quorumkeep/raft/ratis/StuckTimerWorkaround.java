@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import org.jspecify.annotations.Nullable;
 import io.quorumkeep.raft.LogPosition;
-import org.apache.ratis.server.RaftServer;
 import java.io.IOException;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Restarts a follower's election timer if Ratis has left it suspended.
  *

@@ -1,26 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import io.quorumkeep.raft.election.Voters;
-import io.quorumkeep.raft.ratis.storage.Configurations;
-import io.quorumkeep.raft.PeerId;
-import org.apache.ratis.server.protocol.TermIndex;
-import io.quorumkeep.raft.ratis.storage.NewDiskMarker;
-import java.util.List;
-import io.quorumkeep.raft.election.TermReport;
 import static io.quorumkeep.raft.ratis.LoneFollower.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.election.TermReport;
+import io.quorumkeep.raft.election.Voters;
 import io.quorumkeep.raft.ratis.storage.ConfigurationFile;
+import io.quorumkeep.raft.ratis.storage.Configurations;
 import io.quorumkeep.raft.ratis.storage.LostEntriesGuard;
+import io.quorumkeep.raft.ratis.storage.NewDiskMarker;
 import io.quorumkeep.raft.ratis.storage.TermHistory;
 import io.quorumkeep.raft.ratis.storage.VoteFile;
 import io.quorumkeep.raft.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.junit.jupiter.api.AfterEach;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import io.quorumkeep.raft.ReplicaFaultException;
-import io.quorumkeep.raft.snapshot.SnapshotDirectory;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.quorumkeep.raft.ratis.LoneFollower.at;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.RetainedHistory;
+import io.quorumkeep.raft.snapshot.SnapshotDirectory;
 import io.quorumkeep.raft.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;

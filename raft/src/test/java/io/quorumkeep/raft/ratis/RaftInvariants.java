@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis;
 
-import io.quorumkeep.raft.election.Voters;
-import java.util.function.Predicate;
 import static java.util.Objects.requireNonNull;
 
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.election.Voters;
 import io.quorumkeep.raft.ratis.ScriptedNetwork.Route;
 import io.quorumkeep.raft.ratis.storage.Configurations;
 import io.quorumkeep.raft.ratis.storage.LogSegmentInspector;
@@ -19,6 +18,7 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;

@@ -111,7 +111,7 @@ public sealed interface ReconfigurationStep {
         visibility.seats().stream()
             .map(RaftPeerSlot::name)
             .filter(visibility::votes)
-            .map(membership.members()::get)
+            .map(name -> membership.members().get(name))
             .filter(voter -> voter == null || voter.state() != MemberState.LEAVING)
             .count();
     long candidates =

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.raft.ratis.upstream;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.quorumkeep.raft.ratis.upstream.Entries.configuration;
 import static io.quorumkeep.raft.ratis.upstream.Entries.data;
 import static io.quorumkeep.raft.ratis.upstream.ScriptedServer.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
