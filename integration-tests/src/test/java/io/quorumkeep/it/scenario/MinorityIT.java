@@ -14,6 +14,7 @@ import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
+import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.fault.PeerNetwork.Partition;
 import io.quorumkeep.it.fault.RaftFiles;
 import io.quorumkeep.raft.testing.TestCluster;

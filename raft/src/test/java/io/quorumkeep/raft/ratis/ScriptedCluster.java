@@ -136,11 +136,12 @@ final class ScriptedCluster implements AutoCloseable {
   void slowDownLog(String name) {
     heldLogs.put(
         name,
-        () -> new CompletableFuture<>().completeOnTimeout(name, 10, TimeUnit.MILLISECONDS).join());
+        () -> new CompletableFuture<>().completeOnTimeout(name, 30, TimeUnit.MILLISECONDS).join());
   }
 
   private void force(String name, Path directory) {
-    if (Thread.currentThread().getName().endsWith("LogWorker")) {
+    // Once for each file, although the directories above are forced too.
+    if (Thread.currentThread().getName().endsWith("LogWorker") && directory.endsWith("current")) {
       heldLogs.getOrDefault(name, () -> {}).run();
     }
     DurableDirectories.force(directory);
