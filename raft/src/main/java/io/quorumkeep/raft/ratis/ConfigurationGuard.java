@@ -28,7 +28,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 final class ConfigurationGuard {
   static final String UNKNOWN =
       "this node does not campaign, because its snapshot is from an older build, and it cannot tell"
-          + " who the voters are. Start and upgrade the other voters; see docs/operations/upgrades.md";
+          + " who the voters are. Start and upgrade the other voters;"
+          + " see docs/operations/upgrades.md";
 
   private final ElectionState state;
   private final RaftServer.Division division;

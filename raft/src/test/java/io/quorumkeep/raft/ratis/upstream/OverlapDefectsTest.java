@@ -83,9 +83,8 @@ class OverlapDefectsTest {
   }
 
   @Test
-  void
-      givenLongerLogOfADeposedLeader_whenASnapshotIsInstalled_thenItsEntriesStayAndCountAsCommitted()
-          throws IOException {
+  void givenLongerLogOfADeposedLeader_whenASnapshotIsInstalled_thenItStaysAndIsCommitted()
+      throws IOException {
     n1.append("n2", 1, -1, data(1, 1), data(1, 2), data(1, 3));
 
     install(configuration(0, 1, "n1 n2 n3"));
