@@ -50,8 +50,11 @@ final class TermSurvey {
 
   /** The report with the newest log. */
   Optional<TermReport> newest() {
-    return reports.values().stream()
-        .reduce((one, other) -> other.last().isNewerThan(one.last()) ? other : one);
+    return newestOf(reports.values().stream());
+  }
+
+  private static Optional<TermReport> newestOf(Stream<TermReport> some) {
+    return some.reduce((one, other) -> other.last().isNewerThan(one.last()) ? other : one);
   }
 
   /** The voters that have not responded. */
@@ -74,11 +77,18 @@ final class TermSurvey {
     // A node may campaign by a configuration that the newest log does not have.
     List<PeerId> candidates = otherVoters(reports.values().stream()).toList();
     int unseenTerms = candidates.stream().allMatch(this::hasResponded) ? 0 : 1;
+    boolean fromAllVoters = reports.keySet().containsAll(voters);
+    // What only a listener has is not committed, and no candidate could offer it.
+    TermReport required =
+        fromAllVoters
+            ? newestOf(reports.values().stream().filter(each -> voters.contains(each.sender())))
+                .orElse(newest)
+            : newest;
     return new Findings(
         highestTerm(voters, newest),
         highestTerm(candidates, newest) + unseenTerms,
-        newest.last(),
-        reports.keySet().containsAll(voters));
+        required.last(),
+        fromAllVoters);
   }
 
   private long highestTerm(List<PeerId> nodes, TermReport newest) {

@@ -95,6 +95,8 @@ class DiskRecoveryTest {
           b 5 4.7 ab                 | 5    | 4.7 | false    | previous disk
           b 5 4.7 ab                 | 5    | 4.7 | true     | ^$
           b 5 4.7 ab                 | 6    | 4.7 | false    | ^$
+          x 5 4.9 ab, b 5 4.7 ab     | 6    | 4.7 | false    | ^$
+          x 5 4.9 ab, b 5 4.7 ab     | 6    | 4.6 | false    | newer log
           """)
   void givenNoLeader_whenAskedForAVote_thenItNeedsAllReportsAndANewTerm(
       String reports, long term, String log, boolean preVote, String refusal) {
@@ -148,6 +150,15 @@ class DiskRecoveryTest {
 
     recovery.onReport(id("b"), report);
     assertThat(recovery.reportedVoters()).isEqualTo(report.voters());
+  }
+
+  @Test
+  void givenVoterThatCannotReport_whenAListenerHasMore_thenThatMayBeCommitted() {
+    hear("x 5 5.9 abc, b 5 5.7 abc, c");
+
+    recovery.onAppend(id("b"), 5, 7);
+
+    assertThat(recovery.caughtUp(at("5.7"))).isEmpty();
   }
 
   private void hear(String reports) {
