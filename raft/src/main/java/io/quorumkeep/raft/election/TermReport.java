@@ -74,15 +74,4 @@ public record TermReport(
     }
     return names;
   }
-
-  /**
-   * Whether this report, from the current leader, shows that these were the voters as of a
-   * snapshot. After an election the log has a new configuration anyway, so only the leader of the
-   * snapshot's own term counts.
-   */
-  public boolean confirms(Voters claimed, LogPosition snapshot) {
-    return term == snapshot.term()
-        && !snapshot.isNewerThan(last)
-        && configurations.equals(List.of(claimed));
-  }
 }

@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the other members for the configuration of a snapshot that has none, while there is no
- * leader. This member may have the newest log of a majority, and then only it can be elected.
+ * Asks the other members for the configuration of a snapshot that has none. This member may come to
+ * have the newest log of a majority, and then only it can be elected. Older builds do not respond,
+ * which is intended: their configuration may be wrong, even on a leader.
  */
 final class ConfigurationDiscovery implements Runnable {
   /**
@@ -74,7 +75,7 @@ final class ConfigurationDiscovery implements Runnable {
   @Override
   public void run() {
     Started now = started;
-    if (now != null && now.state().leader() == null && !now.configurations().knowsCommitted()) {
+    if (now != null && !now.configurations().knowsCommitted()) {
       for (Peer member : members.known()) {
         if (!member.id().equals(now.state().self()) && calling.add(member.id())) {
           ask(now, member.id());

@@ -4,12 +4,10 @@ package io.quorumkeep.raft.ratis;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicaFaultException;
-import io.quorumkeep.raft.election.TermReport;
 import io.quorumkeep.raft.election.Voters;
 import io.quorumkeep.raft.ratis.storage.BaseConfiguration;
 import io.quorumkeep.raft.ratis.storage.ConfigurationHistory;
 import io.quorumkeep.raft.ratis.storage.Configurations;
-import io.quorumkeep.raft.ratis.storage.RatisStorageDirectory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -35,18 +33,15 @@ final class ConfigurationGuard {
   private final RaftServer.Division division;
   private final ConfigurationHistory history;
   private final HaltPolicy haltPolicy;
-  private final RatisStorageDirectory files;
+
   private boolean isFenced;
 
-  ConfigurationGuard(
-      ElectionState state,
-      ConfigurationHistory history,
-      RatisStorageDirectory files,
-      HaltPolicy haltPolicy) {
+  ConfigurationGuard(ElectionState state, ConfigurationHistory history, HaltPolicy haltPolicy) {
+
     this.state = state;
     this.division = state.division();
     this.history = history;
-    this.files = files;
+
     this.haltPolicy = haltPolicy;
   }
 
@@ -151,7 +146,7 @@ final class ConfigurationGuard {
     return state.atomically(() -> history.find(snapshot));
   }
 
-  /** Takes such an answer. */
+  /** Takes such an answer. It becomes durable with the next snapshot. */
   void learn(LogPosition snapshot, LogEntryProto entry) throws IOException {
     synchronized (state.logLock()) {
       BaseConfiguration base = BaseConfiguration.stored(snapshot, entry);
@@ -164,22 +159,5 @@ final class ConfigurationGuard {
 
   boolean knowsCommitted() {
     return history.knowsCommitted();
-  }
-
-  boolean awaitsConfirmation() {
-    return !history.knowsCommitted() && history.base().awaitsConfirmation();
-  }
-
-  /** Trusts the configuration that an older build has stored, if the leader reports the same. */
-  void confirm(TermReport leader) throws IOException {
-    synchronized (state.logLock()) {
-      BaseConfiguration base = history.base();
-      if (history.inForce().isEmpty()
-          && base.awaitsConfirmation()
-          && leader.confirms(Configurations.voters(base.configuration()), base.snapshot())) {
-        files.persistConfiguration(base.confirmed().entry());
-        history.rebase(base.confirmed());
-      }
-    }
   }
 }

@@ -155,7 +155,7 @@ record RatisAssembly(
             state.division().getRaftConf(),
             state.division()::getRaftLog,
             () -> mark.position().index());
-    ConfigurationGuard configurations = new ConfigurationGuard(state, history, current, haltPolicy);
+    ConfigurationGuard configurations = new ConfigurationGuard(state, history, haltPolicy);
     snapshots.takeConfigurationsFrom(configurations::asOf);
     leaderMessages.start(
         new SerialAppends(state, configurations),

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Exchanges {@link TermReport}s. A member asks all others while it recovers from the loss of its
- * disk, and asks the leader while its configuration is unconfirmed.
+ * disk.
  */
 final class TermDiscovery implements Runnable {
   /** Open to all nodes of the cluster's CA, because a voter may not know a new member yet. */
@@ -112,12 +112,8 @@ final class TermDiscovery implements Runnable {
     }
     if (voteGuard.isNew()) {
       askAll(now);
-      return;
-    }
-    members.report(List.of());
-    PeerId leader = now.state().leader();
-    if (leader != null && now.configurations().awaitsConfirmation() && calling.add(leader)) {
-      var unused = ask(now, leader);
+    } else {
+      members.report(List.of());
     }
   }
 
@@ -158,7 +154,7 @@ final class TermDiscovery implements Runnable {
                 if (isOlder(failure)) {
                   voteGuard.update(recovery -> recovery.onOlderBuild(node));
                 } else if (response != null && !response.isEmpty()) {
-                  accept(now, node, TermReport.decode(response));
+                  accept(node, TermReport.decode(response));
                 }
               } catch (IOException | RuntimeException e) {
                 LOG.warn("cannot use the report of {}", node, e);
@@ -169,15 +165,12 @@ final class TermDiscovery implements Runnable {
             });
   }
 
-  private void accept(Started now, PeerId node, TermReport report) throws IOException {
+  private void accept(PeerId node, TermReport report) {
     voteGuard.update(
         recovery -> {
           recovery.onReport(node, report);
           members.report(recovery.reportedVoters());
         });
-    if (now.configurations().awaitsConfirmation() && report.sender().equals(now.state().leader())) {
-      now.configurations().confirm(report);
-    }
   }
 
   private record Started(

@@ -4,11 +4,7 @@ package io.quorumkeep.raft.ratis;
 import static io.quorumkeep.raft.ratis.LoneFollower.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumkeep.raft.PeerId;
-import io.quorumkeep.raft.election.TermReport;
-import io.quorumkeep.raft.election.Voters;
 import io.quorumkeep.raft.ratis.storage.ConfigurationFile;
-import io.quorumkeep.raft.ratis.storage.Configurations;
 import io.quorumkeep.raft.ratis.storage.LostEntriesGuard;
 import io.quorumkeep.raft.ratis.storage.NewDiskMarker;
 import io.quorumkeep.raft.ratis.storage.TermHistory;
@@ -161,19 +157,20 @@ class FollowerConfigurationTest {
   }
 
   @Test
-  void givenUnconfirmedVoters_whenTheLeaderReportsTheSame_thenTheyCountAlsoAfterARestart()
+  void givenUnknownVoters_whenMembersSupplyEntries_thenOnlyOneThatFitsTheSnapshotCounts()
       throws IOException {
     n3.install(n3.snapshot(at(2, 9), n3.entry(0, 5, "1234"))).join();
     n3.awaitApplied(9);
     ConfigurationGuard guard = n3.node().configurations();
 
-    guard.confirm(reportOf("12345"));
+    guard.learn(at(2, 9), n3.entry(1, 1, "123"));
+    guard.learn(at(2, 9), n3.entry(2, 10, "123"));
+    guard.learn(at(2, 7), n3.entry(2, 5, "123"));
     assertThat(guard.verify()).isEmpty();
     assertThat(guard.find(TermIndex.valueOf(2, 9))).isEmpty();
 
-    guard.confirm(reportOf("1234"));
-    n3.restart();
-    n3.awaitCampaignAmong("124");
+    guard.learn(at(2, 9), n3.entry(2, 8, "12345"));
+    n3.awaitCampaignAmong("1245");
   }
 
   @Test
@@ -210,12 +207,6 @@ class FollowerConfigurationTest {
     n3.cluster.await("the fence", () -> !n3.cluster.files().halts().isEmpty());
     assertThat(n3.cluster.files().halts()).containsExactly("n3 checking the invariants of Raft");
     assertThat(n3.node().log().status().term()).isEqualTo(1);
-  }
-
-  private TermReport reportOf(String voters) {
-    Voters inForce =
-        Configurations.voters(LogProtoUtils.toRaftConfiguration(n3.entry(2, 5, voters)));
-    return new TermReport(new PeerId("n1"), 2, at(2, 9), List.of(inForce), List.of());
   }
 
   private ConfigurationFile stored() {

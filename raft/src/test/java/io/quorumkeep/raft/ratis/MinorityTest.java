@@ -84,7 +84,7 @@ class MinorityTest {
   }
 
   @Test
-  void givenVotersThatAnOlderBuildTookFromAChunk_whenTheLeaderConfirmsThem_thenTheNodeCampaigns()
+  void givenVotersThatAnOlderBuildTookFromAChunk_whenAMemberSuppliesThem_thenTheNodeCampaigns()
       throws IOException {
     try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
       cluster.settle(THREE);

@@ -49,7 +49,7 @@ public final class ConfigurationRecovery {
     }
     BaseConfiguration own = snapshot.configuration();
     if (own != null) {
-      return stored.equals(own.confirmed().entry()) ? own.confirmed() : own;
+      return own;
     }
     LogPosition position = snapshot.manifest().position();
     LogEntryProto logged = log.lastConfiguration(position.index());

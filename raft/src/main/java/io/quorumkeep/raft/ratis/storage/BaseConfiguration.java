@@ -38,13 +38,13 @@ public record BaseConfiguration(LogPosition snapshot, LogEntryProto entry, boole
    * Judges what an older build has left in {@code raft-meta.conf}. An entry with a term is the last
    * one that it applied. Every term begins with a configuration, so the right one has the
    * snapshot's term. An entry without a term came with some chunk of a snapshot, perhaps from a
-   * deposed leader, and needs confirmation.
+   * deposed leader.
    */
   public static BaseConfiguration stored(LogPosition snapshot, LogEntryProto entry) {
     boolean fits =
         entry.hasConfigurationEntry()
             && entry.getIndex() <= snapshot.index()
-            && (entry.getTerm() == 0 || entry.getTerm() == snapshot.term());
+            && entry.getTerm() == snapshot.term();
     return fits ? of(snapshot, entry) : guess(snapshot, entry);
   }
 
@@ -67,13 +67,11 @@ public record BaseConfiguration(LogPosition snapshot, LogEntryProto entry, boole
                 .anyMatch(
                     span ->
                         span.term() == chunk.getLeaderTerm() && span.first() <= entry.getIndex());
-    return fits ? of(snapshot, entry).confirmed() : guess(snapshot, entry);
+    return fits
+        ? of(snapshot, entry.toBuilder().setTerm(snapshot.term()).build())
+        : guess(snapshot, entry);
   }
 
-  /**
-   * The snapshot's last entry is never a configuration, so its index marks a guess that cannot be
-   * confirmed.
-   */
   private static BaseConfiguration guess(LogPosition snapshot, LogEntryProto entry) {
     return of(
         snapshot,
@@ -83,19 +81,9 @@ public record BaseConfiguration(LogPosition snapshot, LogEntryProto entry, boole
             .build());
   }
 
-  public boolean awaitsConfirmation() {
-    return !isKnown && entry.getIndex() < snapshot.index();
-  }
-
-  public BaseConfiguration confirmed() {
-    return of(snapshot, entry.toBuilder().setTerm(snapshot.term()).build());
-  }
-
   /** The same for a later snapshot, if the log has no configuration in between. */
   BaseConfiguration at(LogPosition later) {
-    return isInitial() || !(isKnown || awaitsConfirmation())
-        ? guess(later, entry)
-        : of(later, entry);
+    return isInitial() || !isKnown ? guess(later, entry) : of(later, entry);
   }
 
   public boolean isInitial() {

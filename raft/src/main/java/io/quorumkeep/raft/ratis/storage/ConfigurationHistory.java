@@ -56,7 +56,10 @@ public final class ConfigurationHistory {
     return base;
   }
 
-  /** Continues from a snapshot that was installed, or whose configuration was confirmed. */
+  /**
+   * Continues from a snapshot that was installed, or whose configuration another member has
+   * supplied.
+   */
   public void rebase(BaseConfiguration next) {
     base = next;
     committed.headMap(next.snapshot().index()).clear();

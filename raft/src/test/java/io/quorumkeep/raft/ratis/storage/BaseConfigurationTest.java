@@ -16,7 +16,7 @@ class BaseConfigurationTest {
   private static final LogPosition SNAPSHOT = new LogPosition(2, 9);
 
   @ParameterizedTest
-  @CsvSource({"2,5,known", "1,3,guess", "2,10,guess", "0,5,unconfirmed", "0,10,guess"})
+  @CsvSource({"2,5,known", "1,3,guess", "2,10,guess", "0,5,guess", "0,10,guess"})
   void givenStoredEntry_whenJudged_thenOnlyAnAppliedOneOfTheSnapshotsTermIsKnown(
       long term, long index, String expected) {
     assertStays(BaseConfiguration.stored(SNAPSHOT, entry(term, index)), expected);
@@ -44,7 +44,7 @@ class BaseConfigurationTest {
                 base,
                 base.at(new LogPosition(2, 30)),
                 BaseConfiguration.stored(SNAPSHOT, base.entry())))
-        .map(each -> each.isKnown() ? "known" : each.awaitsConfirmation() ? "unconfirmed" : "guess")
+        .map(each -> each.isKnown() ? "known" : "guess")
         .containsOnly(expected);
   }
 
