@@ -4,6 +4,7 @@ package io.quorumkeep.it.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.Main;
+import io.quorumkeep.tls.Pem;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -94,6 +95,27 @@ class HostBundlesTest {
     assertThat(
             Files.mismatch(bundle.resolve("peer.key"), directory.resolve("signed/node-1/peer.key")))
         .isEqualTo(-1);
+  }
+
+  @Test
+  void givenSharedNames_whenRenewedAndGrown_thenOnlyServerCertificatesHaveThem() throws Exception {
+    assertThat(run(INIT + " --directory ~/shared --shared-name keys.example.org")).startsWith("0:");
+    String again = "init --directory ~/shared ";
+    assertThat(run(again + "--client a --shared-name lb.example.org")).contains("needs --renew");
+    assertThat(run(again + "--renew --shared-name lb.example.org")).startsWith("0:");
+    assertThat(run(again + "--host added.example.org")).startsWith("0:");
+
+    for (String node : List.of("shared/node-1/", "shared/node-4/")) {
+      assertThat(names(node + "server.pem")).contains("keys.example.org", "lb.example.org");
+      assertThat(names(node + "peer.pem")).doesNotContain("keys.example.org");
+    }
+  }
+
+  private static String names(String file) throws Exception {
+    return Pem.certificates("node", directory.resolve(file))
+        .get(0)
+        .getSubjectAlternativeNames()
+        .toString();
   }
 
   /** The exit code, a colon, and the output. */

@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,11 +51,22 @@ public final class ProductionPki {
         pki.authority(trustDomain, "Quorumkeep production client CA"));
   }
 
-  /** Writes {@code peer.*}, {@code server.*} and both CA certificates. */
-  public void issueNode(Path bundle, String name, List<String> hosts) throws IOException {
+  /**
+   * Writes {@code peer.*}, {@code server.*} and both CA certificates. Only clients see the shared
+   * names.
+   */
+  public void issueNode(Path bundle, String name, List<String> hosts, List<String> sharedNames)
+      throws IOException {
     NodeIdentity node = new NodeIdentity(trustDomain, name, hosts);
     issue(bundle.resolve("peer"), CLUSTER_CA, Profile.ofPeer(node));
-    issue(bundle.resolve("server"), CLIENT_CA, Profile.ofServer(node));
+    issue(
+        bundle.resolve("server"),
+        CLIENT_CA,
+        Profile.ofServer(
+            new NodeIdentity(
+                trustDomain,
+                name,
+                Stream.concat(hosts.stream(), sharedNames.stream()).distinct().toList())));
   }
 
   /** Writes {@code witness.*}, a server certificate, and the client CA's. */

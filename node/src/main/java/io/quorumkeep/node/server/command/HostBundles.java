@@ -136,7 +136,11 @@ final class HostBundles {
 
   private void issueNode(int index) throws IOException {
     String name = Inventory.nodeName(index);
-    pki.issueNode(directory.resolve(name), name, List.of(inventory.hosts().get(index).address()));
+    pki.issueNode(
+        directory.resolve(name),
+        name,
+        List.of(inventory.hosts().get(index).address()),
+        inventory.sharedNames());
   }
 
   private void issueWitness() throws IOException {

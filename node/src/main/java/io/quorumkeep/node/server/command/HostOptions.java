@@ -57,6 +57,15 @@ final class HostOptions {
   private String witness = "";
 
   @Option(
+      names = "--shared-name",
+      paramLabel = "HOST",
+      split = ",",
+      description =
+          "With --host or --renew: adds a name to all server certificates, such as that of a"
+              + " load balancer.")
+  private List<String> sharedNames = new ArrayList<>();
+
+  @Option(
       names = "--csr",
       description = "With --host: writes requests for your own CAs, instead of creating CAs.")
   private boolean requestsCertificates;
@@ -70,6 +79,7 @@ final class HostOptions {
   boolean applyTo(Path directory, ParseResult given) {
     return !hosts.isEmpty()
         || renew
+        || !sharedNames.isEmpty()
         || OF_A_NEW_CLUSTER.stream().anyMatch(given::hasMatchedOption)
         || exists(directory);
   }
@@ -91,9 +101,13 @@ final class HostOptions {
         throw new IllegalArgumentException(
             directory + " already contains a cluster; specify --host, --client or --renew");
       }
-      bundles = new HostBundles(directory, Inventory.read(directory), messages);
+      Inventory inventory = Inventory.read(directory).withSharedNames(parsedSharedNames());
+      bundles = new HostBundles(directory, inventory, messages);
       if (renew) {
         bundles.renew();
+        inventory.write(directory);
+      } else {
+        refuse(given, Stream.of("--shared-name"), "needs --renew for a cluster that exists");
       }
       for (Inventory.Host host : parsedHosts()) {
         bundles.addNode(host);
@@ -131,7 +145,8 @@ final class HostOptions {
             parsedHosts(),
             hosts.size(),
             witness.isEmpty() ? "" : Inventory.Host.parse(witness).address(),
-            requestsCertificates);
+            requestsCertificates,
+            parsedSharedNames());
     HostBundles bundles = new HostBundles(directory, inventory, messages);
     bundles.create(
         ceremony,
@@ -141,6 +156,15 @@ final class HostOptions {
 
   private List<Inventory.Host> parsedHosts() {
     return hosts.stream().map(Inventory.Host::parse).toList();
+  }
+
+  private List<String> parsedSharedNames() {
+    for (String shared : sharedNames) {
+      if (!Inventory.Host.parse(shared).zone().isEmpty()) {
+        throw new IllegalArgumentException("--shared-name takes no zone");
+      }
+    }
+    return sharedNames;
   }
 
   private static boolean exists(Path directory) {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param firstMembers how many of them formed the cluster
  * @param witness the host of the witness; empty for none
  * @param requestsCertificates whether another CA issues them
+ * @param sharedNames that the server certificates of all nodes have
  */
 record Inventory(
     String name,
@@ -27,7 +28,8 @@ record Inventory(
     List<Host> hosts,
     int firstMembers,
     String witness,
-    boolean requestsCertificates) {
+    boolean requestsCertificates,
+    List<String> sharedNames) {
   static final String FILE = "inventory.properties";
 
   /**
@@ -71,7 +73,10 @@ record Inventory(
         Stream.of(saved.getProperty("hosts", "").split(" ", -1)).map(Host::parse).toList(),
         Integer.parseInt(saved.getProperty("firstMembers", "")),
         saved.getProperty("witness", ""),
-        Boolean.parseBoolean(saved.getProperty("requestsCertificates")));
+        Boolean.parseBoolean(saved.getProperty("requestsCertificates")),
+        Stream.of(saved.getProperty("sharedNames", "").split(" ", -1))
+            .filter(each -> !each.isEmpty())
+            .toList());
   }
 
   void write(Path directory) throws IOException {
@@ -87,6 +92,7 @@ record Inventory(
             "firstMembers=" + firstMembers,
             "witness=" + witness,
             "requestsCertificates=" + requestsCertificates,
+            "sharedNames=" + String.join(" ", sharedNames),
             ""));
   }
 
@@ -98,7 +104,20 @@ record Inventory(
         Stream.concat(hosts.stream(), Stream.of(added)).toList(),
         firstMembers,
         witness,
-        requestsCertificates);
+        requestsCertificates,
+        sharedNames);
+  }
+
+  Inventory withSharedNames(List<String> added) {
+    return new Inventory(
+        name,
+        trustDomain,
+        port,
+        hosts,
+        firstMembers,
+        witness,
+        requestsCertificates,
+        Stream.concat(sharedNames.stream(), added.stream()).distinct().toList());
   }
 
   static String nodeName(int index) {
