@@ -96,12 +96,14 @@ public final class PageServer implements AutoCloseable {
   }
 
   /**
-   * What there is for a caller. One on this machine uses the address that it calls, or loopback.
+   * What there is for a caller. One on this machine calls a loopback address, or comes from the
+   * address that it calls. A loopback source proves nothing, because the sidecar of a service mesh
+   * has one.
    */
   Map<String, AsyncPageRenderer> pagesFor(SocketAddress caller, SocketAddress called) {
     InetAddress from = ((InetSocketAddress) caller).getAddress();
-    boolean here =
-        from.isLoopbackAddress() || from.equals(((InetSocketAddress) called).getAddress());
+    InetAddress to = ((InetSocketAddress) called).getAddress();
+    boolean here = (from.isLoopbackAddress() && to.isLoopbackAddress()) || from.equals(to);
     return here ? pages : pagesForAll;
   }
 

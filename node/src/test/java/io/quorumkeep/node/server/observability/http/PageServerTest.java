@@ -60,8 +60,9 @@ class PageServerTest {
         .containsOnlyKeys("/page", "/broken");
     assertThat(server.pagesFor(new InetSocketAddress("192.0.2.1", 50_000), node))
         .containsKey("/large");
-    assertThat(
-            server.pagesFor(new InetSocketAddress(InetAddress.getLoopbackAddress(), 50_000), node))
+    InetSocketAddress sidecar = new InetSocketAddress("127.0.0.6", 50_000);
+    assertThat(server.pagesFor(sidecar, node)).doesNotContainKey("/large");
+    assertThat(server.pagesFor(sidecar, new InetSocketAddress("127.0.0.1", 7445)))
         .containsKey("/large");
   }
 
