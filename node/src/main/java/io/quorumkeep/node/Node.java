@@ -35,6 +35,7 @@ import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.server.observability.AuditMetrics;
 import io.quorumkeep.node.server.observability.HealthCheck;
 import io.quorumkeep.node.server.observability.Metrics;
+import io.quorumkeep.node.server.observability.ReadinessChecks;
 import io.quorumkeep.node.server.setup.AuditExportRunner;
 import io.quorumkeep.node.server.setup.AuditTrailEvidence;
 import io.quorumkeep.node.server.setup.AuditTrailSources;
@@ -61,9 +62,9 @@ import io.quorumkeep.node.state.store.rocksdb.RocksTuning;
 import io.quorumkeep.node.transport.grpc.GrpcServer;
 import io.quorumkeep.node.transport.grpc.GrpcServerSettings;
 import io.quorumkeep.node.transport.grpc.GrpcServices;
-import io.quorumkeep.node.transport.grpc.TraceExporter;
 import io.quorumkeep.node.transport.http.HttpApiServer;
 import io.quorumkeep.node.transport.kmip.KmipServer;
+import io.quorumkeep.node.transport.trace.TraceExporter;
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedStateMachine;
@@ -97,6 +98,7 @@ import org.slf4j.LoggerFactory;
 public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
+  private static final Duration HEALTH_INTERVAL = Duration.ofMillis(250);
   private static final Duration FENCED_GRACE = Duration.ofSeconds(2);
 
   private final Context context;
@@ -196,7 +198,7 @@ public final class Node implements AutoCloseable {
         () -> replica.clusterView().checkProduction(replica.stateMachine()::usage));
     startupGate.start();
     rejoin.start(config.node(), replica.faults(), replica.materials()::isSealed, openingThread);
-    new PollingLoop(openingThread, Duration.ofSeconds(1)).start(this::publishPreferences);
+    new PollingLoop(openingThread, HEALTH_INTERVAL).start(this::publishHealth);
   }
 
   static Node start(NodeConfig config, Context context) {
@@ -300,10 +302,18 @@ public final class Node implements AutoCloseable {
     return Stream.concat(ready.stream(), Stream.of(offload)).toList();
   }
 
-  private void publishPreferences() {
+  /**
+   * gRPC's health follows readiness, except during an election: then no node is ready, and clients
+   * would fail the calls that the nodes can hold.
+   */
+  private void publishHealth() {
+    boolean isServing =
+        !replica.commit().leaderWait().isOverdue()
+            && ready.stream()
+                .allMatch(check -> check.name().equals(ReadinessChecks.LEADER) || check.passes());
+    api.setServing(isServing);
     for (Offload callers : Offload.values()) {
-      api.setPreferred(
-          callers.healthName(), preference(callers).stream().allMatch(HealthCheck::passes));
+      api.setPreferred(callers.healthName(), isServing && replica.whyOffloaded(callers).isEmpty());
     }
   }
 
@@ -315,7 +325,7 @@ public final class Node implements AutoCloseable {
   public void close() {
     LOG.info("the node is stopping");
     openingThread.close();
-    api.setServing(false);
+    api.stopServing();
     if (leads()) {
       replica.handOver().join();
     }
@@ -326,7 +336,7 @@ public final class Node implements AutoCloseable {
 
   /** Closes a fenced node. It leaves the log first, so that it neither leads nor votes. */
   void abort() {
-    api.setServing(false);
+    api.stopServing();
     replica.raft().close();
     openingThread.close();
     replica.audit().endWaits();
@@ -351,7 +361,7 @@ public final class Node implements AutoCloseable {
     api.start();
     http.ifPresent(HttpApiServer::start);
     kmip.ifPresent(KmipServer::start);
-    api.setServing(true);
+    openingThread.execute(this::publishHealth);
   }
 
   private String whyNoCheckpoints() {
@@ -409,6 +419,7 @@ public final class Node implements AutoCloseable {
                 config.http().awsAccountId()),
             gateway,
             metrics.requests(),
+            traces.tracer(),
             context.time()));
   }
 
@@ -424,7 +435,9 @@ public final class Node implements AutoCloseable {
             limits.maxConnectionAge(),
             limits.maxConnectionAgeGrace(),
             NodeSettings.apiLimits(limits),
-            traces.tracers()),
+            traces.tracers(),
+            NodeSettings.proxyProtocol(config),
+            config.grpc().refuseBearerTokens()),
         GrpcServices.of(gateway, limits.requestTimeout()),
         metrics.requests());
   }

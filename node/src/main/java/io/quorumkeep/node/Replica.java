@@ -351,6 +351,7 @@ public final class Replica implements AutoCloseable {
   ClusterView clusterView() {
     ClusterView.News news =
         new ClusterView.News(
+            this::clusterId,
             clocks::lastHeard,
             readiness()::problems,
             () -> whyOffloaded(Offload.BATCH_CALLS),

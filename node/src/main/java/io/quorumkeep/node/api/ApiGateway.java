@@ -18,6 +18,7 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.credential.DualControlEligibility;
+import io.quorumkeep.node.domain.policy.Network;
 import io.quorumkeep.node.keys.material.KeyRetriever;
 import io.quorumkeep.node.state.commit.RequestFailure;
 import io.quorumkeep.node.state.commit.RequestSubmitter;
@@ -27,6 +28,8 @@ import io.quorumkeep.v1.CheckLeasesRequest;
 import io.quorumkeep.v1.ComputeRequest;
 import io.quorumkeep.v1.CreateKeyResponse;
 import io.quorumkeep.v1.CreateTokenRequest;
+import io.quorumkeep.v1.GetNodeStatusRequest;
+import io.quorumkeep.v1.GetNodeStatusResponse;
 import io.quorumkeep.v1.RetrieveKeyRequest;
 import java.time.Duration;
 import java.util.List;
@@ -176,6 +179,14 @@ public final class ApiGateway {
     }
     if (request instanceof CheckLeasesRequest check) {
       return leases.answer(caller.origin(), check, api.featureLevel());
+    }
+    if (request instanceof GetNodeStatusRequest) {
+      Network source = Network.ofSource(caller.origin().source());
+      return api.answer(caller, request)
+          .thenApply(
+              status ->
+                  ((GetNodeStatusResponse) status)
+                      .toBuilder().setCallerAddress(source == null ? "" : source.text()).build());
     }
     if (!cryptoDispatcher.takes(request)) {
       return api.answer(caller, request);

@@ -25,6 +25,7 @@ final class GetNodeStatusOperation
             .setNode(status.node())
             .setSite(deps.members().site(status.node()))
             .setUptime(TimeMessages.of(deps.members().uptime()))
+            .setClusterId(deps.cluster().clusterId())
             .setLeader(status.leader())
             .setTerm(status.term())
             .setCommitIndex(status.commitIndex())

@@ -111,7 +111,7 @@ public record Network(long high, long low, int bits) {
     return half;
   }
 
-  boolean contains(Network address) {
+  public boolean contains(Network address) {
     return isV4() == address.isV4() && address.first(bits).equals(this);
   }
 

@@ -109,6 +109,9 @@ public final class ConfigReader {
         members,
         root.section(
             "client", section -> clientPlane(section, self.map(NodeConfig.Member::clientAddress))),
+        root.section("proxyProtocol", section -> section.textList("from")),
+        root.section(
+            "grpc", section -> new NodeConfig.Grpc(section.flag("refuseBearerTokens", false))),
         root.section("http", ConfigReader::http),
         root.section("kmip", ConfigReader::kmip),
         IssuerSettings.read(root, cluster.trustDomain()),
@@ -292,7 +295,7 @@ public final class ConfigReader {
         section.integer("maxStreamsPerConnection", 128, 1, 10_000),
         section.duration("maxConnectionAge", ofMinutes(30), ofSeconds(10), ofHours(24)),
         section.duration("maxConnectionAgeGrace", ofSeconds(30), ofSeconds(1), ofMinutes(10)),
-        section.duration("permitKeepAliveTime", ofSeconds(30), ofSeconds(1), ofHours(1)),
+        section.duration("permitKeepAliveTime", ofSeconds(5), ofSeconds(1), ofHours(1)),
         section.duration("handshakeTimeout", ofSeconds(5), ofMillis(500), ofMinutes(1)),
         section.integer("maxConnections", 2_048, 2, 65_536));
   }

@@ -90,6 +90,8 @@ public final class ConfigWriter {
       certificate: "pki/nodes/%1$s/server.pem"
       privateKey: "pki/nodes/%1$s/server.key"
       clientCa: "pki/client-ca.pem"
+    grpc:
+      refuseBearerTokens: true
     peer:
       certificate: "pki/nodes/%1$s/peer.pem"
       privateKey: "pki/nodes/%1$s/peer.key"

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node this node's name for life; if none of the {@code members} has it, the node comes into
  *     a cluster that exists
+ * @param proxies the networks whose connections begin with a header of the PROXY protocol
  */
 public record NodeConfig(
     String node,
@@ -23,6 +24,8 @@ public record NodeConfig(
     Path dataDirectory,
     List<Member> members,
     ClientPlane client,
+    List<String> proxies,
+    Grpc grpc,
     Http http,
     Kmip kmip,
     List<IssuerSettings> issuers,
@@ -42,6 +45,7 @@ public record NodeConfig(
   public NodeConfig {
     members = List.copyOf(members);
     issuers = List.copyOf(issuers);
+    proxies = List.copyOf(proxies);
   }
 
   /** This node, as the others and the clients reach it. */
@@ -62,6 +66,8 @@ public record NodeConfig(
         directory,
         List.of(self()),
         client,
+        proxies,
+        grpc,
         http,
         kmip,
         issuers,
@@ -113,6 +119,9 @@ public record NodeConfig(
    */
   public record PeerPlane(
       HostAndPort address, HostAndPort listen, Path certificate, Path privateKey, Path clusterCa) {}
+
+  /** What only concerns gRPC clients. */
+  public record Grpc(boolean refuseBearerTokens) {}
 
   /**
    * The plane for clients that speak no gRPC.

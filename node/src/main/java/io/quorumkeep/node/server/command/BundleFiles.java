@@ -44,6 +44,7 @@ record BundleFiles(Inventory inventory) {
     if (!host.zone().isEmpty()) {
       sections.put("site", lines("name: \"" + host.zone() + "\""));
     }
+    sections.put("grpc", lines("refuseBearerTokens: true"));
     sections.put("seal", lines("unsealKey: " + CeremonyCommand.UNSEAL_KEY));
     sections.put("archive", lines("recipients: [" + CeremonyCommand.RECOVERY_CERTIFICATE + "]"));
     sections.put(

@@ -30,6 +30,9 @@ public record ReadinessChecks(
     Confirmations confirmations,
     RollbackDetector witnesses,
     SoleSeedMonitor seeds) {
+  /** The name of the check that fails during an election. */
+  public static final String LEADER = "leader";
+
   private static final long MAX_LAG_ENTRIES = 1_000;
   private static final String WITNESSES = "witnesses";
 
@@ -61,7 +64,7 @@ public record ReadinessChecks(
 
   private List<HealthCheck> own() {
     return List.of(
-        HealthCheck.required("leader", elections::problem),
+        HealthCheck.required(LEADER, elections::problem),
         HealthCheck.required("caught-up", this::lag),
         HealthCheck.required("disk", raft::diskProblem),
         HealthCheck.required("formed", whyNotFormed),

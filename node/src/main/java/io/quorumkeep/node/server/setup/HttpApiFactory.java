@@ -56,6 +56,7 @@ public final class HttpApiFactory {
         ApiLimits.DEFAULTS.maxConnections(),
         limits.handshakeTimeout(),
         limits.requestTimeout(),
-        limits.maxConnectionAge());
+        limits.maxConnectionAge(),
+        NodeSettings.proxyProtocol(config));
   }
 }

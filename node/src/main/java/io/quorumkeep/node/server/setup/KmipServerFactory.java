@@ -37,6 +37,7 @@ public final class KmipServerFactory {
         new PayloadLimits(limits.maxMessageBytes()).maxCryptoRequestBytes(),
         ApiLimits.DEFAULTS.maxConnections(),
         limits.handshakeTimeout(),
-        limits.requestTimeout());
+        limits.requestTimeout(),
+        NodeSettings.proxyProtocol(config));
   }
 }

@@ -13,6 +13,7 @@ import io.quorumkeep.node.state.commit.BatchSettings;
 import io.quorumkeep.node.state.machine.AuditRetention;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.transport.grpc.ApiLimits;
+import io.quorumkeep.node.transport.netty.ProxyProtocol;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.StartRefusedException;
@@ -41,6 +42,9 @@ public final class NodeSettings {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeSettings.class);
   private static final int MAX_OUTSTANDING_ENTRIES = 1024;
+
+  /** An election may need further rounds after split votes. */
+  private static final int ELECTION_ROUNDS = 3;
 
   private NodeSettings() {}
 
@@ -131,7 +135,12 @@ public final class NodeSettings {
         LogLimits.MAX_ENTRY_BYTES,
         limits.maxBatchesInFlight(),
         limits.maxPendingCommands(),
-        limits.requestTimeout());
+        limits.requestTimeout(),
+        config.raft().electionTimeoutMax().multipliedBy(ELECTION_ROUNDS));
+  }
+
+  public static ProxyProtocol proxyProtocol(NodeConfig config) {
+    return new ProxyProtocol(config.proxies());
   }
 
   public static ApiLimits apiLimits(NodeConfig.Limits limits) {

@@ -13,9 +13,15 @@ import java.time.Duration;
  * @param maxInFlight entries or forwarded batches that a node has in progress
  * @param maxPending requests that a node holds; more are refused
  * @param requestTimeout how long a request may take that brings no deadline of its own
+ * @param maxLeaderWait how long a node without a leader holds the requests of callers
  */
 public record BatchSettings(
-    int maxCommands, int maxEntryBytes, int maxInFlight, int maxPending, Duration requestTimeout) {
+    int maxCommands,
+    int maxEntryBytes,
+    int maxInFlight,
+    int maxPending,
+    Duration requestTimeout,
+    Duration maxLeaderWait) {
   private static final int PENDING_ENTRIES = 16;
 
   public BatchSettings {
@@ -25,6 +31,16 @@ public record BatchSettings(
     if (maxEntryBytes < 2 * BatchWriter.MAX_FRAME_BYTES) {
       throw new IllegalArgumentException("an entry must have room for a command");
     }
+  }
+
+  /** Callers wait for a leader as long as for any response. */
+  public BatchSettings(
+      int maxCommands,
+      int maxEntryBytes,
+      int maxInFlight,
+      int maxPending,
+      Duration requestTimeout) {
+    this(maxCommands, maxEntryBytes, maxInFlight, maxPending, requestTimeout, requestTimeout);
   }
 
   /** The largest command that fits into an entry, whoever asks. */

@@ -55,6 +55,7 @@ public final class GroupCommit implements BatchListener {
   private final Scheduler scheduler;
   private final Executor responder;
   private final TimeSource time;
+  private final LeaderWait leaderWait;
   private final AdmissionControl admission;
 
   private final Queue<List<PendingRequest>> inbox = new ConcurrentLinkedQueue<>();
@@ -106,7 +107,8 @@ public final class GroupCommit implements BatchListener {
     this.scheduler = scheduler;
     this.responder = responder;
     this.time = time;
-    this.admission = admission;
+    this.leaderWait = new LeaderWait(settings.maxLeaderWait(), time);
+    this.admission = admission.and(leaderWait);
     this.callers = new FairQuota(settings.maxPending(), settings.maxPendingBytes());
     this.self = new FairQuota(MAX_OF_SELF, settings.maxPendingBytes());
     this.backpressure = new ApplyBackpressure(time);
@@ -130,6 +132,7 @@ public final class GroupCommit implements BatchListener {
    * @param clock asked for the time of each entry
    */
   public void start(ReplicatedLog log, PeerChannel channel, LogClock clock) {
+    leaderWait.start(log);
     onEntryApplied =
         index -> {
           if (backpressure.isDue(index, log.status())) {
@@ -151,6 +154,10 @@ public final class GroupCommit implements BatchListener {
           run();
           own.stop();
         });
+  }
+
+  public LeaderWait leaderWait() {
+    return leaderWait;
   }
 
   public CpuWait cpuWait() {
@@ -360,7 +367,9 @@ public final class GroupCommit implements BatchListener {
             cpuWait.timerFired(dueNanos);
             try {
               takeIn();
-              own.sweep(time.nanos());
+              long now = time.nanos();
+              boolean isCutOff = leaderWait.isOverdue();
+              own.sweep(each -> each.isLate(now) || (isCutOff && each.isIn(callers)));
               submitter.forgetDeposedLeaders();
             } finally {
               run();

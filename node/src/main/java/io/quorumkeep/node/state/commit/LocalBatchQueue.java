@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,10 +184,10 @@ final class LocalBatchQueue {
   }
 
   /** Gives up on requests whose time is over. */
-  void sweep(long nowNanos) {
+  void sweep(Predicate<PendingRequest> isLate) {
     open.removeIf(
         pending -> {
-          boolean late = pending.isLate(nowNanos);
+          boolean late = isLate.test(pending);
           if (late) {
             fail.accept(pending, RequestFailure.NO_LEADER);
           }
@@ -197,7 +198,7 @@ final class LocalBatchQueue {
       LocalBatch batch = batches.next();
       boolean someWait = false;
       for (PendingRequest pending : batch.commands()) {
-        if (pending.isLate(nowNanos)) {
+        if (isLate.test(pending)) {
           fail.accept(pending, lateFailure(batch, pending));
         }
         someWait |= !pending.hasEnded();

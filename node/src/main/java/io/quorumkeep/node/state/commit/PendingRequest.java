@@ -66,6 +66,10 @@ public abstract class PendingRequest {
     return share != null;
   }
 
+  final boolean isIn(FairQuota other) {
+    return other.equals(quota);
+  }
+
   /** What its caller holds, this among it. */
   final Share share() {
     return Objects.requireNonNull(share, "a request that has no room");

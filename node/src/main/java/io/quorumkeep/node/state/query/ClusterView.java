@@ -89,6 +89,11 @@ public final class ClusterView {
     return new PeerId(text).value();
   }
 
+  /** Empty until the cluster has formed. */
+  public String clusterId() {
+    return news.clusterId().get();
+  }
+
   /** Who belongs to the cluster now, in the order of their names. */
   public List<String> memberNames() {
     return status().members().stream().map(Member::node).toList();
@@ -114,6 +119,7 @@ public final class ClusterView {
    * @param setup null for a replica without servers
    */
   public record News(
+      Supplier<String> clusterId,
       Supplier<Map<String, Instant>> lastHeard,
       Supplier<List<String>> problems,
       Supplier<String> offload,

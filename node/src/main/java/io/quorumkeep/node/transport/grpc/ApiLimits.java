@@ -38,7 +38,7 @@ public record ApiLimits(
           2_048,
           200,
           Duration.ofSeconds(30),
-          Duration.ofSeconds(30),
+          Duration.ofSeconds(5),
           Duration.ofSeconds(5));
 
   public ApiLimits {

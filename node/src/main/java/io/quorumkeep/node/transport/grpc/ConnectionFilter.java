@@ -84,7 +84,7 @@ final class ConnectionFilter extends ServerTransportFilter {
   }
 
   private Caller identify(Attributes transport) {
-    String source = SourceAddresses.of(transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+    String source = SourceAddresses.of(transport.get(TlsNegotiator.CALLER));
     SSLSession session = transport.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
     if (session == null) {
       return Caller.unknown("the connection is not secured by TLS");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.grpc;
 
+import io.grpc.BindableService;
 import io.grpc.Codec;
 import io.grpc.CompressorRegistry;
 import io.grpc.DecompressorRegistry;
@@ -11,6 +12,8 @@ import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.grpc.protobuf.services.ProtoReflectionService;
+import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.transport.netty.CallObserver;
@@ -25,8 +28,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +40,8 @@ import org.slf4j.LoggerFactory;
  * Messages are never compressed: secrets and text of the caller's choosing must not share a
  * compressor, and nobody can send a small message that unpacks to a large one.
  *
- * <p>The health service ({@code grpc.health.v1}) is served too, to those with an identity.
+ * <p>The health service ({@code grpc.health.v1}) and reflection are served too, to those with an
+ * identity.
  */
 public final class GrpcServer implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(GrpcServer.class);
@@ -48,7 +50,7 @@ public final class GrpcServer implements AutoCloseable {
   private final GrpcServerSettings settings;
   private final HealthStatusManager health = new HealthStatusManager();
   private final List<String> serviceNames = new ArrayList<>();
-  private final Set<String> preferences = ConcurrentHashMap.newKeySet();
+
   private final ConnectionFilter gate;
   private final ReloadingSslContext tls;
   private final EventLoops loops;
@@ -74,21 +76,29 @@ public final class GrpcServer implements AutoCloseable {
     this.gate = new ConnectionFilter(identity, tls, limits, observer);
     this.loops = EventLoops.start("api", settings.eventLoops());
     NettyServerBuilder builder = transport();
+    BearerTokenCheck tokens = new BearerTokenCheck(settings.refusesBearerTokens());
     settings.tracers().forEach(builder::addStreamTracerFactory);
     for (ServerServiceDefinition service : services) {
       boolean isCrypto =
           service.getServiceDescriptor().getName().equals(CryptoServiceGrpc.SERVICE_NAME);
       int maxBytes = isCrypto ? limits.maxCryptoRequestBytes() : limits.maxMessageBytes();
-      builder.addService(InterceptedService.around(service, maxBytes, observer));
+      builder.addService(InterceptedService.around(service, maxBytes, observer, tokens));
     }
-    this.server =
-        builder
-            .addService(
-                InterceptedService.around(
-                    health.getHealthService().bindService(), limits.maxMessageBytes(), observer))
-            .fallbackHandlerRegistry(new UnknownMethodHandler(observer))
-            .build();
+    for (BindableService service : standardServices()) {
+      builder.addService(
+          InterceptedService.around(
+              service.bindService(), limits.maxMessageBytes(), observer, tokens));
+    }
+    this.server = builder.fallbackHandlerRegistry(new UnknownMethodHandler(observer)).build();
     setServing(false);
+  }
+
+  @SuppressWarnings("deprecation") // Many tools know only the alpha version of reflection.
+  private List<BindableService> standardServices() {
+    return List.of(
+        health.getHealthService(),
+        ProtoReflectionServiceV1.newInstance(),
+        ProtoReflectionService.newInstance());
   }
 
   /** Throws if the schema names no permission for a method. */
@@ -99,7 +109,9 @@ public final class GrpcServer implements AutoCloseable {
   private NettyServerBuilder transport() {
     ApiLimits limits = settings.limits();
     return NettyServerBuilder.forAddress(
-            settings.address(), InternalNettyServerCredentials.create(new TlsNegotiator(tls)))
+            settings.address(),
+            InternalNettyServerCredentials.create(
+                new TlsNegotiator(tls, settings.proxies(), limits.handshakeTimeout())))
         .directExecutor()
         .channelType(loops.channelType())
         .bossEventLoopGroup(loops.group())
@@ -115,7 +127,7 @@ public final class GrpcServer implements AutoCloseable {
         .maxRstFramesPerWindow(
             limits.maxResetsPerWindow(), Math.toIntExact(limits.resetWindow().toSeconds()))
         .permitKeepAliveTime(limits.keepAlive().toMillis(), TimeUnit.MILLISECONDS)
-        .permitKeepAliveWithoutCalls(false)
+        .permitKeepAliveWithoutCalls(true)
         .handshakeTimeout(limits.handshakeTimeout().toMillis(), TimeUnit.MILLISECONDS)
         .maxConnectionAge(settings.maxConnectionAge().toMillis(), TimeUnit.MILLISECONDS)
         .maxConnectionAgeGrace(settings.grace().toMillis(), TimeUnit.MILLISECONDS)
@@ -173,14 +185,16 @@ public final class GrpcServer implements AutoCloseable {
     ServingStatus status = serving ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
     health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
     serviceNames.forEach(name -> health.setStatus(name, status));
-    if (!serving) {
-      preferences.forEach(name -> setPreferred(name, false));
-    }
+  }
+
+  /** The health service says NOT_SERVING under all names, for good. */
+  public void stopServing() {
+    health.enterTerminalState();
   }
 
   /** Says under a further name of the health service whether clients should choose this node. */
   public void setPreferred(String name, boolean preferred) {
-    preferences.add(name);
+
     health.setStatus(name, preferred ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
   }
 
@@ -195,7 +209,7 @@ public final class GrpcServer implements AutoCloseable {
 
   /** As {@link #close()}, with another grace period. */
   public void close(Duration grace) {
-    health.enterTerminalState();
+    stopServing();
     server.shutdown();
     try {
       if (!server.awaitTermination(grace.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.transport.grpc;
 
 import io.grpc.ServerStreamTracer;
+import io.quorumkeep.node.transport.netty.ProxyProtocol;
 import io.quorumkeep.tls.TlsFiles;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.List;
  *     their share and expired certificates go
  * @param grace what calls get to end, when a connection is too old or the server stops
  * @param tracers are told of each call from its first byte on
+ * @param refusesBearerTokens whether a call with a token fails, or only causes a warning
  */
 public record GrpcServerSettings(
     InetSocketAddress address,
@@ -28,7 +30,9 @@ public record GrpcServerSettings(
     Duration maxConnectionAge,
     Duration grace,
     ApiLimits limits,
-    List<ServerStreamTracer.Factory> tracers) {
+    List<ServerStreamTracer.Factory> tracers,
+    ProxyProtocol proxies,
+    boolean refusesBearerTokens) {
   public static final int DEFAULT_EVENT_LOOPS = 1;
   public static final Duration DEFAULT_CONNECTION_AGE = Duration.ofMinutes(30);
   public static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
@@ -49,18 +53,38 @@ public record GrpcServerSettings(
         DEFAULT_CONNECTION_AGE,
         DEFAULT_GRACE,
         ApiLimits.DEFAULTS,
-        List.of());
+        List.of(),
+        new ProxyProtocol(List.of()),
+        /* refusesBearerTokens= */ true);
   }
 
   /** The same with other limits. */
   public GrpcServerSettings with(ApiLimits others) {
     return new GrpcServerSettings(
-        address, trustDomain, tls, eventLoops, maxConnectionAge, grace, others, tracers);
+        address,
+        trustDomain,
+        tls,
+        eventLoops,
+        maxConnectionAge,
+        grace,
+        others,
+        tracers,
+        proxies,
+        refusesBearerTokens);
   }
 
   /** The same with other tracers. */
   public GrpcServerSettings with(List<ServerStreamTracer.Factory> others) {
     return new GrpcServerSettings(
-        address, trustDomain, tls, eventLoops, maxConnectionAge, grace, limits, others);
+        address,
+        trustDomain,
+        tls,
+        eventLoops,
+        maxConnectionAge,
+        grace,
+        limits,
+        others,
+        proxies,
+        refusesBearerTokens);
   }
 }

@@ -14,6 +14,8 @@ import io.quorumkeep.http.Routes;
 import io.quorumkeep.node.api.ApiGateway;
 import io.quorumkeep.node.api.ErrorStatusMapper;
 import io.quorumkeep.node.api.operations.RequestRejectedException;
+import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.transport.trace.CallSpans;
 import io.quorumkeep.v1.RetrievalServiceGrpc;
 import java.time.Duration;
 import java.util.List;
@@ -78,13 +80,18 @@ public final class GrpcServices {
       observer.onError(GrpcErrors.exception(ErrorStatusMapper.of(e, null)));
       return;
     }
+    CallSpans spans = CallSpans.current();
+    RequestId id = spans.isRecording() ? gateway.newRequestId() : null;
+    spans.requested(request, id);
     var unused =
         gateway
             .answer(
                 Caller.current(),
                 timeout,
                 request,
+                id,
                 answer -> {
+                  spans.responded(answer);
                   observer.onNext((A) answer);
                   return observer;
                 })

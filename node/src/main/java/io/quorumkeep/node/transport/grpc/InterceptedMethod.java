@@ -20,10 +20,13 @@ final class InterceptedMethod<ReqT, RespT>
   private final MethodDescriptor<ReqT, RespT> descriptor;
   private final ServerCallHandler<ReqT, RespT> endpoint;
   private final CallObserver observer;
+  private final BearerTokenCheck tokens;
   private final String service;
   private final String name;
 
-  InterceptedMethod(ServerMethodDefinition<ReqT, RespT> method, CallObserver observer) {
+  InterceptedMethod(
+      ServerMethodDefinition<ReqT, RespT> method, CallObserver observer, BearerTokenCheck tokens) {
+    this.tokens = tokens;
     this.descriptor = method.getMethodDescriptor();
     this.endpoint = method.getServerCallHandler();
     this.observer = observer;
@@ -65,6 +68,7 @@ final class InterceptedMethod<ReqT, RespT>
     Context context = Context.current().withValue(Caller.ORIGIN_OF_CALL, origin);
     Context before = context.attach();
     try {
+      tokens.check(headers, origin);
       return new InterceptedCallListener<>(endpoint.startCall(guarded, headers), guarded, context);
     } catch (RuntimeException e) {
       guarded.close(ErrorStatusMapper.of(e, null));

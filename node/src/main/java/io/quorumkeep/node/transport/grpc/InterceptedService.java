@@ -20,13 +20,17 @@ final class InterceptedService {
   private InterceptedService() {}
 
   static ServerServiceDefinition around(
-      ServerServiceDefinition service, int maxMessageBytes, CallObserver observer) {
+      ServerServiceDefinition service,
+      int maxMessageBytes,
+      CallObserver observer,
+      BearerTokenCheck tokens) {
     List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
     for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
-      methods.add(new InterceptedMethod<>(method, observer).definition(maxMessageBytes));
+      methods.add(new InterceptedMethod<>(method, observer, tokens).definition(maxMessageBytes));
     }
     ServiceDescriptor.Builder descriptor =
-        ServiceDescriptor.newBuilder(service.getServiceDescriptor().getName());
+        ServiceDescriptor.newBuilder(service.getServiceDescriptor().getName())
+            .setSchemaDescriptor(service.getServiceDescriptor().getSchemaDescriptor());
     for (ServerMethodDefinition<?, ?> method : methods) {
       MethodDescriptor<?, ?> guarded = method.getMethodDescriptor();
       descriptor.addMethod(guarded);

@@ -7,6 +7,7 @@ import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.transport.netty.CallObserver;
 import io.quorumkeep.node.transport.netty.ReloadingSslContext;
 import io.quorumkeep.node.transport.netty.TlsListener;
+import io.quorumkeep.node.transport.trace.CallTracer;
 import io.quorumkeep.tls.HandshakeCounts;
 import java.util.List;
 
@@ -31,6 +32,7 @@ public final class HttpApiServer implements AutoCloseable {
       List<ProtocolAdapter> adapters,
       ApiGateway gateway,
       CallObserver observer,
+      CallTracer tracer,
       TimeSource time) {}
 
   /**
@@ -51,7 +53,11 @@ public final class HttpApiServer implements AutoCloseable {
     this.listener =
         new TlsListener(
             new TlsListener.Settings(
-                "http", settings.address(), settings.handshakeTimeout(), settings.requestTimeout()),
+                "http",
+                settings.address(),
+                settings.handshakeTimeout(),
+                settings.requestTimeout(),
+                settings.proxies()),
             tls,
             connections.table());
   }

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.transport.http;
 
 import com.google.protobuf.Message;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.QueryStringDecoder;
 import io.quorumkeep.common.CompletionExceptions;
@@ -16,6 +17,7 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
 import io.quorumkeep.node.domain.batch.CommandBody;
+import io.quorumkeep.node.transport.trace.CallSpans;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +37,7 @@ public final class HttpCall {
   private final HttpPeer peer;
   private final HttpApiServer.Dependencies deps;
   private final ProtocolAdapter adapter;
+  private final CallSpans spans;
   private final AtomicBoolean hasChanged = new AtomicBoolean();
   private final RefusalTracker refusals = new RefusalTracker();
   private volatile @Nullable Origin lastOrigin;
@@ -55,6 +58,7 @@ public final class HttpCall {
       taker++;
     }
     this.adapter = adapters.get(taker);
+    this.spans = deps.tracer().start(adapter.name(), adapter.name(), this::header);
   }
 
   public String verb() {
@@ -163,10 +167,14 @@ public final class HttpCall {
         new Origin(who.principal(), peer.source(), adapter.name(), peer.keyExchange(), who.login());
     lastOrigin = origin;
     RequestId id =
-        ApiGateway.isRemembered(request) && hasChanged.getAndSet(true) ? null : requestId;
+        ApiGateway.isRemembered(request) && hasChanged.getAndSet(true)
+            ? deps.gateway().newRequestId()
+            : requestId;
+    spans.requested(request, id);
     Function<A, T> tracked =
         response -> {
           refusals.allowed(response);
+          spans.responded(response);
           return reader.apply(response);
         };
     return deps.gateway()
@@ -229,6 +237,11 @@ public final class HttpCall {
 
   void arrived(byte[] whole) {
     body = whole;
+  }
+
+  void endSpans(Status.Code code) {
+    spans.rename(adapter.name(), method());
+    spans.streamClosed(code.toStatus());
   }
 
   /** The method of the API that was asked last, for metrics. */

@@ -27,6 +27,7 @@ import io.quorumkeep.node.api.auth.ClientCaBinding;
 import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
 import io.quorumkeep.node.state.commit.PayloadBudget;
 import io.quorumkeep.node.transport.netty.ConnectionTable;
+import io.quorumkeep.node.transport.netty.ProxyProtocol;
 import io.quorumkeep.node.transport.netty.ReloadingSslContext;
 import io.quorumkeep.node.transport.netty.SourceAddresses;
 import io.quorumkeep.node.transport.netty.TlsListener;
@@ -86,7 +87,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter
     this.identity = identity;
     this.tls = tls;
     this.deps = deps;
-    this.caller = ConnectionTable.callerAt(channel.remoteAddress().getAddress());
+    this.caller = ConnectionTable.callerAt(ProxyProtocol.callerOf(channel).getAddress());
     this.opened = deps.time().nanos();
     this.stepBegan = opened;
   }
@@ -139,7 +140,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter
         String keyExchange = tls.established(session).label();
         peer =
             HttpPeer.of(
-                SourceAddresses.of(channel.remoteAddress()),
+                SourceAddresses.of(ProxyProtocol.callerOf(channel)),
                 caller,
                 keyExchange,
                 session,
@@ -323,6 +324,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter
   private void count(HttpCall call, @Nullable HttpRefusal refusal, long began) {
     Status.Code code =
         Status.fromCodeValue(refusal == null ? 0 : refusal.status().getCode()).getCode();
+    call.endSpans(code);
     deps.observer().finished(call.front().name(), call.method(), code, deps.time().nanos() - began);
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.http;
 
+import io.quorumkeep.node.transport.netty.ProxyProtocol;
 import io.quorumkeep.tls.TlsFiles;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -29,4 +30,5 @@ public record HttpSettings(
     int maxConnections,
     Duration handshakeTimeout,
     Duration requestTimeout,
-    Duration maxConnectionAge) {}
+    Duration maxConnectionAge,
+    ProxyProtocol proxies) {}

@@ -22,6 +22,7 @@ import io.quorumkeep.node.transport.kmip.wire.Tag;
 import io.quorumkeep.node.transport.kmip.wire.Ttlv;
 import io.quorumkeep.node.transport.kmip.wire.TtlvDecoder;
 import io.quorumkeep.node.transport.netty.ConnectionTable;
+import io.quorumkeep.node.transport.netty.ProxyProtocol;
 import io.quorumkeep.node.transport.netty.TlsListener;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +68,7 @@ final class KmipConnection extends ChannelInboundHandlerAdapter
   KmipConnection(SocketChannel channel, KmipServer.Shared shared) {
     this.channel = channel;
     this.shared = shared;
-    this.caller = ConnectionTable.callerAt(channel.remoteAddress().getAddress());
+    this.caller = ConnectionTable.callerAt(ProxyProtocol.callerOf(channel).getAddress());
     this.stepBegan = shared.time().nanos();
   }
 

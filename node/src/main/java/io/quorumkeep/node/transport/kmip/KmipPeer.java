@@ -11,6 +11,7 @@ import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.transport.kmip.operations.KmipSession;
 import io.quorumkeep.node.transport.kmip.wire.KmipException;
 import io.quorumkeep.node.transport.kmip.wire.ResultReason;
+import io.quorumkeep.node.transport.netty.ProxyProtocol;
 import io.quorumkeep.node.transport.netty.SourceAddresses;
 import io.quorumkeep.tls.TlsIdentity;
 import java.security.cert.X509Certificate;
@@ -47,7 +48,7 @@ final class KmipPeer {
         new KmipSession(
             new Origin(
                 identity.principal(),
-                SourceAddresses.of(channel.remoteAddress()),
+                SourceAddresses.of(ProxyProtocol.callerOf(channel)),
                 KmipSession.FRONT,
                 keyExchange,
                 identity.login()),
@@ -69,7 +70,8 @@ final class KmipPeer {
     try {
       return new KmipPeer(channel, shared);
     } catch (AuthenticationException | KmipException e) {
-      LOG.warn("refusing the KMIP client at {}: {}", channel.remoteAddress(), e.getMessage());
+      LOG.warn(
+          "refusing the KMIP client at {}: {}", ProxyProtocol.callerOf(channel), e.getMessage());
       throw ResultReason.AUTHENTICATION_NOT_SUCCESSFUL.because(String.valueOf(e.getMessage()));
     }
   }

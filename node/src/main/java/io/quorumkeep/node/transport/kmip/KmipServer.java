@@ -61,7 +61,8 @@ public final class KmipServer implements AutoCloseable {
                 KmipSession.FRONT,
                 settings.address(),
                 settings.handshakeTimeout(),
-                settings.requestTimeout()),
+                settings.requestTimeout(),
+                settings.proxies()),
             tls,
             connections);
   }

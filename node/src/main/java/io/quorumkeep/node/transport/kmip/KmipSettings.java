@@ -2,6 +2,7 @@
 package io.quorumkeep.node.transport.kmip;
 
 import io.quorumkeep.node.transport.kmip.operations.KmipSession;
+import io.quorumkeep.node.transport.netty.ProxyProtocol;
 import io.quorumkeep.tls.TlsFiles;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -25,4 +26,5 @@ public record KmipSettings(
     int maxMessageBytes,
     int maxConnections,
     Duration handshakeTimeout,
-    Duration requestTimeout) {}
+    Duration requestTimeout,
+    ProxyProtocol proxies) {}

@@ -4,7 +4,6 @@ package io.quorumkeep.node.transport.netty;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -63,8 +62,7 @@ final class HandshakeExecutor implements AutoCloseable {
 
   /** The executor for the tasks of one connection. */
   Executor of(Channel connection) {
-    String address =
-        ConnectionTable.callerAt(((InetSocketAddress) connection.remoteAddress()).getAddress());
+    String address = ConnectionTable.callerAt(ProxyProtocol.callerOf(connection).getAddress());
     AtomicBoolean hasBegun = new AtomicBoolean();
     return work -> {
       Task evicted = add(address, new Task(connection, work), hasBegun.getAndSet(true));

@@ -37,7 +37,11 @@ public final class TlsListener implements AutoCloseable {
    * @param drainTimeout how long closing waits for requests in progress
    */
   public record Settings(
-      String plane, InetSocketAddress address, Duration handshakeTimeout, Duration drainTimeout) {}
+      String plane,
+      InetSocketAddress address,
+      Duration handshakeTimeout,
+      Duration drainTimeout,
+      ProxyProtocol proxies) {}
 
   /** Takes over {@code tls}, and waits for {@link #start}. */
   public TlsListener(Settings settings, ReloadingSslContext tls, ConnectionTable connections) {
@@ -65,7 +69,12 @@ public final class TlsListener implements AutoCloseable {
                 new ChannelInitializer<SocketChannel>() {
                   @Override
                   protected void initChannel(SocketChannel channel) {
-                    accept(channel, newConnection.apply(channel));
+                    settings
+                        .proxies()
+                        .accept(
+                            channel,
+                            settings.handshakeTimeout(),
+                            () -> accept(channel, newConnection.apply(channel)));
                   }
                 })
             .bind(settings.address())

@@ -111,6 +111,8 @@ class ConfigReaderTest {
         permitKeepAliveTime: 10s
         handshakeTimeout: 1500ms
         maxConnections: 100
+      grpc: {refuseBearerTokens: true}
+      proxyProtocol: {from: [192.0.2.0/24]}
       raft:
         electionTimeoutMin: 150ms
         electionTimeoutMax: 300ms
@@ -187,7 +189,7 @@ class ConfigReaderTest {
                 128,
                 Duration.ofMinutes(30),
                 Duration.ofSeconds(30),
-                Duration.ofSeconds(30),
+                Duration.ofSeconds(5),
                 Duration.ofSeconds(5),
                 2_048));
     assertThat(config.raft())
@@ -225,6 +227,8 @@ class ConfigReaderTest {
                     directory.resolve("pki/server.pem"),
                     directory.resolve("pki/server.key"),
                     directory.resolve("pki/client-ca.pem")),
+                List.of("192.0.2.0/24"),
+                new NodeConfig.Grpc(true),
                 new NodeConfig.Http(new HostAndPort("0.0.0.0", 8), true, "012345678901"),
                 new NodeConfig.Kmip(new HostAndPort("0.0.0.0", 9), true, true),
                 List.of(issuer()),

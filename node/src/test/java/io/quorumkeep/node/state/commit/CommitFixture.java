@@ -48,7 +48,13 @@ public final class CommitFixture {
 
   public CommitFixture(int maxCommands, int maxPending) {
     settings =
-        new BatchSettings(maxCommands, MAX_ENTRY_BYTES, 1, maxPending, Duration.ofSeconds(10));
+        new BatchSettings(
+            maxCommands,
+            MAX_ENTRY_BYTES,
+            1,
+            maxPending,
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(2));
     commit =
         new GroupCommit(
             SELF.value(),

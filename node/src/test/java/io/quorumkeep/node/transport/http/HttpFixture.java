@@ -11,6 +11,8 @@ import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.server.setup.HttpApiFactory;
 import io.quorumkeep.node.transport.grpc.TestPki;
 import io.quorumkeep.node.transport.netty.CallObserver;
+import io.quorumkeep.node.transport.netty.ProxyProtocol;
+import io.quorumkeep.node.transport.trace.TraceExporter;
 import io.quorumkeep.testing.Patience;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -63,11 +65,17 @@ public final class HttpFixture implements AutoCloseable {
             maxConnections,
             TIMEOUT,
             TIMEOUT,
-            Duration.ofMinutes(30));
+            Duration.ofMinutes(30),
+            new ProxyProtocol(List.of()));
     this.plane =
         new HttpApiServer(
             new HttpApiServer.Dependencies(
-                settings, adapters, node.gateway(), CallObserver.NONE, time));
+                settings,
+                adapters,
+                node.gateway(),
+                CallObserver.NONE,
+                TraceExporter.of(Map.of()).tracer(),
+                time));
     plane.start();
   }
 

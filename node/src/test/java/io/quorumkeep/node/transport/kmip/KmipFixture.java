@@ -12,6 +12,7 @@ import io.quorumkeep.node.crypto.bc.CertifiedKey;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.transport.grpc.TestPki;
 import io.quorumkeep.node.transport.netty.CallObserver;
+import io.quorumkeep.node.transport.netty.ProxyProtocol;
 import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateGrantRequest;
@@ -67,7 +68,8 @@ final class KmipFixture implements AutoCloseable {
                 MAX_MESSAGE,
                 256,
                 TIMEOUT,
-                TIMEOUT),
+                TIMEOUT,
+                new ProxyProtocol(List.of())),
             node.gateway(),
             new CallObserver() {
               @Override

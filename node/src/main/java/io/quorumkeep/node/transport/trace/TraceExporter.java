@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.node.transport.grpc;
+package io.quorumkeep.node.transport.trace;
 
 import io.grpc.ServerStreamTracer;
+import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
@@ -71,7 +72,11 @@ public final class TraceExporter implements AutoCloseable {
 
   /** What the server of the client plane tells of each call. */
   public List<ServerStreamTracer.Factory> tracers() {
-    return sdk == null ? List.of() : List.of(new CallTracer(sdk));
+    return sdk == null ? List.of() : List.of(tracer());
+  }
+
+  public CallTracer tracer() {
+    return new CallTracer(sdk == null ? OpenTelemetry.noop() : sdk);
   }
 
   @Override

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.node.transport.grpc;
+package io.quorumkeep.node.transport.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
