@@ -6,6 +6,7 @@ import io.quorumkeep.client.internal.ClusterConnection;
 import io.quorumkeep.client.internal.GrpcTransport;
 import io.quorumkeep.client.internal.HttpTransport;
 import io.quorumkeep.client.internal.Identity;
+import io.quorumkeep.client.internal.MemberList;
 import io.quorumkeep.client.internal.NodeAddress;
 import io.quorumkeep.client.internal.TlsCredentials;
 import io.quorumkeep.client.internal.Transport;
@@ -15,6 +16,7 @@ import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
@@ -34,7 +36,8 @@ public final class QuorumkeepClientBuilder {
   private @Nullable Trust trust;
   private @Nullable SSLContext sslContext;
   private CallContext context = CallContext.DEFAULT;
-  private int maxAttempts = 16;
+  private OptionalInt maxAttempts = OptionalInt.empty();
+  private @Nullable Boolean discovers;
   private boolean coalesces = true;
   private int maxDataKeys = 10_000;
   private String site = System.getenv().getOrDefault("QUORUMKEEP_SITE_NAME", "");
@@ -43,12 +46,23 @@ public final class QuorumkeepClientBuilder {
   QuorumkeepClientBuilder() {}
 
   /**
-   * Where the nodes listen: {@code host:port}, separated by commas. Name all nodes. The certificate
-   * of each node must contain the host that is written here.
+   * Where the nodes listen: {@code host:port}, separated by commas. Name several nodes, or a host
+   * that resolves to several. The certificate of each node must contain the host that is written
+   * here.
    */
   public QuorumkeepClientBuilder nodes(String list) {
     var unused = NodeAddress.parseList(list, NodeAddress.DEFAULT_PORT);
     nodes = list;
+    return this;
+  }
+
+  /**
+   * Whether the client learns the other members from the {@link #nodes}, and also calls those that
+   * it can reach. Default: true, unless the environment variable {@code
+   * QUORUMKEEP_DISCOVER_MEMBERS} is {@code false}.
+   */
+  public QuorumkeepClientBuilder discoverMembers(boolean enabled) {
+    discovers = enabled;
     return this;
   }
 
@@ -157,12 +171,15 @@ public final class QuorumkeepClientBuilder {
     return this;
   }
 
-  /** How often the client sends a request before it gives up. Default: 16; 1 means no retries. */
+  /**
+   * How often the client sends a request before it gives up. 1 means no retries. Default: 16, not
+   * counting the attempts that are refused for lack of a leader.
+   */
   public QuorumkeepClientBuilder maxAttempts(int attempts) {
     if (attempts < 1) {
       throw new IllegalArgumentException("at least one attempt is needed");
     }
-    maxAttempts = attempts;
+    maxAttempts = OptionalInt.of(attempts);
     return this;
   }
 
@@ -211,14 +228,22 @@ public final class QuorumkeepClientBuilder {
 
   private Transport transport() {
     if (!(identity instanceof Identity.Token token)) {
-      return new GrpcTransport(NodeAddress.parseList(nodes, NodeAddress.DEFAULT_PORT), tls(), site);
+      return new GrpcTransport(members(NodeAddress.DEFAULT_PORT), tls(), site);
     }
     if (!site.isEmpty()) {
       throw new IllegalArgumentException(
           "a client with a token cannot prefer a site: unset the site (QUORUMKEEP_SITE_NAME)");
     }
-    return new HttpTransport(
-        NodeAddress.parseList(nodes, NodeAddress.DEFAULT_HTTP_PORT), tls(), token.source());
+    return new HttpTransport(members(NodeAddress.DEFAULT_HTTP_PORT), tls(), token.source());
+  }
+
+  private MemberList members(int defaultPort) {
+    return new MemberList(
+        NodeAddress.parseList(nodes, defaultPort),
+        discovers == null
+            ? MemberList.parseSetting(
+                System.getenv().getOrDefault("QUORUMKEEP_DISCOVER_MEMBERS", ""))
+            : discovers);
   }
 
   private TlsCredentials tls() {

@@ -27,7 +27,6 @@ interface Attempt {
   /** Starts the attempts of one call. */
   @FunctionalInterface
   interface Sender<A> {
-    /** Starts one. They are numbered from 1. */
-    Attempt send(int number, long timeoutNanos, Observer<A> observer);
+    Attempt send(Route.Leg leg, long timeoutNanos, Observer<A> observer);
   }
 }

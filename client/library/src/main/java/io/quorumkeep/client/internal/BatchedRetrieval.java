@@ -29,6 +29,7 @@ final class BatchedRetrieval {
   private final Executor caller;
   private final List<String> names;
   private final List<RetrieveKeyRequest> requests;
+  private final Route route = new Route();
   private final long deadlineNanos;
   private final CompletableFuture<List<RetrievalResult>> result = new CompletableFuture<>();
 
@@ -77,7 +78,8 @@ final class BatchedRetrieval {
             RetrievalServiceGrpc.getBatchRetrieveKeysMethod(),
             batch.build(),
             batch.getRequests(0).getRequestId(),
-            Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime())));
+            Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime())),
+            route);
     var unused =
         call.whenComplete(
             (response, thrown) -> {
@@ -120,12 +122,12 @@ final class BatchedRetrieval {
       refuse(item, refusal, null);
       if (refusal.retryable()) {
         again.add(item);
-        wait = Math.max(wait, connection.backoffNanos(rounds, refusal));
+        wait = Math.max(wait, connection.backOff(route.answered(), refusal));
       }
     }
     boolean goOn =
         !result.isDone()
-            && rounds < connection.maxAttempts()
+            && connection.allowsAttempt(rounds, route)
             && System.nanoTime() + wait - deadlineNanos < 0;
     if (again.isEmpty()
         || !goOn

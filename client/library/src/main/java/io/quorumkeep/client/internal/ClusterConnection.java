@@ -14,6 +14,7 @@ import io.quorumkeep.common.TraceHeaders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -32,14 +33,15 @@ import org.jspecify.annotations.Nullable;
  * that read from the network. That is safe because none of them blocks.
  */
 public final class ClusterConnection implements AutoCloseable {
+  private static final int DEFAULT_ATTEMPTS = 16;
   private static final long RECONNECT_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
   private static final Metadata.Key<String> TRACEPARENT = InterceptedCall.key(TraceHeaders.PARENT);
 
   private final Transport transport;
-  private final ResetBudget resets = new ResetBudget();
+
   private final @Nullable Coalescing coalescing;
-  private final int maxAttempts;
+  private final OptionalInt maxAttempts;
   private final Executor callbacks;
   private final List<CallInterceptor> interceptors;
   private final ScheduledThreadPoolExecutor timer =
@@ -49,12 +51,12 @@ public final class ClusterConnection implements AutoCloseable {
   /**
    * Takes ownership of a transport. The first call connects.
    *
-   * @param maxAttempts how often a request is sent, including the first time
+   * @param maxAttempts how often a request is sent, including the first time; empty for the default
    * @param callbacks runs the code of the caller, which may block
    */
   public ClusterConnection(
       Transport transport,
-      int maxAttempts,
+      OptionalInt maxAttempts,
       Executor callbacks,
       List<CallInterceptor> interceptors,
       boolean coalesces) {
@@ -75,14 +77,23 @@ public final class ClusterConnection implements AutoCloseable {
     return transport.nodes();
   }
 
-  int maxAttempts() {
-    return maxAttempts;
+  /**
+   * Whether a call may make another attempt. By default, it waits for a leader until its deadline.
+   */
+  boolean allowsAttempt(int made, Route route) {
+    return made < maxAttempts.orElse(DEFAULT_ATTEMPTS + route.refusalsWithoutLeader());
   }
 
   /** Sends {@code request} until it is answered, refused or out of time. */
   <Q, A> CompletableFuture<A> call(
       MethodDescriptor<Q, A> method, Q request, String requestId, Duration deadline) {
-    return start(method, requestId, deadline, headers -> alone(method, request, headers));
+    return call(method, request, requestId, deadline, new Route(method));
+  }
+
+  /** The same for one round of a batch, which avoids the nodes of the earlier rounds. */
+  <Q, A> CompletableFuture<A> call(
+      MethodDescriptor<Q, A> method, Q request, String requestId, Duration deadline, Route route) {
+    return start(method, requestId, deadline, route, headers -> alone(method, request, headers));
   }
 
   /**
@@ -100,6 +111,7 @@ public final class ClusterConnection implements AutoCloseable {
         method,
         requestId,
         deadline,
+        new Route(),
         headers -> {
           UnarySender<Q, A> alone = alone(method, request, headers);
           String traceparent = Objects.requireNonNullElse(headers.get(TRACEPARENT), "");
@@ -119,9 +131,11 @@ public final class ClusterConnection implements AutoCloseable {
       MethodDescriptor<?, A> method,
       String requestId,
       Duration deadline,
+      Route route,
       Function<Metadata, Attempt.Sender<A>> sender) {
     Function<Metadata, CompletableFuture<A>> start =
-        headers -> new RetryingCall<>(this, sender.apply(headers), requestId, deadline).start();
+        headers ->
+            new RetryingCall<>(this, sender.apply(headers), requestId, deadline, route).start();
     // The envelope cache checks its leases several times a second, which would flood the traces.
     return interceptors.isEmpty() || "CheckLeases".equals(method.getBareMethodName())
         ? start.apply(new Metadata())
@@ -144,10 +158,13 @@ public final class ClusterConnection implements AutoCloseable {
     return callbacks;
   }
 
-  /** How long to wait after {@code attempts} attempts, the last of which failed with this. */
-  long backoffNanos(int attempts, Failure last) {
-    long asked = last.retryAfter().map(Duration::toNanos).orElse(0L);
-    return Math.max(asked, Backoff.DEFAULT.nanosAfter(attempts, ThreadLocalRandom.current()));
+  /**
+   * Notes the failure of an attempt or of one of its items, and says how long to wait. The delay
+   * that a faulty node asks for does not apply to the others.
+   */
+  long backOff(Route.Leg leg, Failure failure) {
+    long asked = leg.failed(failure) ? 0 : failure.retryAfter().map(Duration::toNanos).orElse(0L);
+    return Math.max(asked, Backoff.DEFAULT.nanosAfter(leg.number(), ThreadLocalRandom.current()));
   }
 
   /** Runs a task after a while. Returns false if the connection is closed. */
@@ -190,6 +207,6 @@ public final class ClusterConnection implements AutoCloseable {
   }
 
   boolean mayReset() {
-    return resets.take();
+    return transport.mayCancel();
   }
 }

@@ -29,12 +29,12 @@ final class CoalescedCall {
 
   private final ClusterConnection connection;
   private final BatchFormat<?, ?> format;
-  private final int attempt;
+
   private final BiConsumer<CoalescedCall, Runnable> onEnd;
 
   // Not changed once it is sent.
   private final List<Item<?>> items = new ArrayList<>();
-  private final List<String> traces = new ArrayList<>(0);
+  private int traced;
   private int bytes;
 
   private volatile @Nullable Future<?> timer;
@@ -44,11 +44,10 @@ final class CoalescedCall {
   CoalescedCall(
       ClusterConnection connection,
       BatchFormat<?, ?> format,
-      int attempt,
       BiConsumer<CoalescedCall, Runnable> onEnd) {
     this.connection = connection;
     this.format = format;
-    this.attempt = attempt;
+
     this.onEnd = onEnd;
   }
 
@@ -56,7 +55,7 @@ final class CoalescedCall {
     items.add(item);
     bytes += item.bytes.length;
     if (!item.traceparent.isEmpty()) {
-      traces.add(item.traceparent);
+      traced++;
     }
   }
 
@@ -65,9 +64,7 @@ final class CoalescedCall {
   }
 
   boolean isFull() {
-    return items.size() >= MAX_ITEMS
-        || bytes >= MAX_BYTES
-        || traces.size() == TraceHeaders.MAX_PARENTS;
+    return items.size() >= MAX_ITEMS || bytes >= MAX_BYTES || traced == TraceHeaders.MAX_PARENTS;
   }
 
   void send() {
@@ -77,12 +74,16 @@ final class CoalescedCall {
     } else if (wanted.isEmpty()) {
       end(() -> {});
     } else {
-      wanted.get(0).sendAlone(attempt, this::end);
+      wanted.get(0).sendAlone(this::end);
     }
   }
 
   private <Q, A> void sendTogether(BatchFormat<Q, A> batch, List<Item<?>> sent) {
     Metadata headers = new Metadata();
+    List<String> traces =
+        traced == 0
+            ? List.of()
+            : sent.stream().map(item -> item.traceparent).filter(each -> !each.isEmpty()).toList();
     if (!traces.isEmpty()) {
       headers.put(InterceptedCall.key(TraceHeaders.PARENTS), String.join(",", traces));
     }
@@ -91,10 +92,12 @@ final class CoalescedCall {
     long now = System.nanoTime();
     long longest = sent.stream().mapToLong(item -> item.deadlineNanos - now).max().orElseThrow();
     expireEarly(sent, now + longest);
+    Route.Leg leg = sent.get(0).leg;
+    leg.sendWith(sent.stream().map(item -> item.leg).toList());
     call =
         new UnarySender<>(channel, batch.method(), request)
             .send(
-                attempt,
+                leg,
                 longest,
                 new Attempt.Observer<>() {
                   @Override
@@ -154,7 +157,7 @@ final class CoalescedCall {
             && failure.code() != ErrorCode.DEADLINE_EXCEEDED;
     for (Item<?> item : sent) {
       if (refused) {
-        item.sendAlone(attempt, Runnable::run);
+        item.sendAlone(Runnable::run);
       } else {
         item.fail(thrown, node);
       }
@@ -164,6 +167,7 @@ final class CoalescedCall {
   /** One caller's attempt. */
   static final class Item<A> implements Attempt {
     private final UnarySender<? extends Message, A> alone;
+    private final Route.Leg leg;
     private final String traceparent;
     private final long deadlineNanos;
     private final Observer<A> observer;
@@ -175,10 +179,12 @@ final class CoalescedCall {
 
     Item(
         UnarySender<? extends Message, A> alone,
+        Route.Leg leg,
         String traceparent,
         long timeoutNanos,
         Observer<A> observer) {
       this.alone = alone;
+      this.leg = leg;
       this.traceparent = traceparent;
       this.deadlineNanos = System.nanoTime() + timeoutNanos;
       this.observer = observer;
@@ -195,6 +201,11 @@ final class CoalescedCall {
     }
 
     @Override
+    public boolean resetsStream() {
+      return running != null;
+    }
+
+    @Override
     public String node() {
       Attempt own = running;
       return own == null ? "" : own.node();
@@ -208,14 +219,15 @@ final class CoalescedCall {
       return CryptoForms.viewOf(bytes, alone.request());
     }
 
-    private void sendAlone(int attempt, Consumer<Runnable> onEnd) {
+    private void sendAlone(Consumer<Runnable> onEnd) {
       if (isDone()) {
         onEnd.accept(() -> {});
         return;
       }
+      leg.sendWith(List.of(leg));
       running =
           alone.send(
-              attempt,
+              leg,
               deadlineNanos - System.nanoTime(),
               new Observer<>() {
                 @Override

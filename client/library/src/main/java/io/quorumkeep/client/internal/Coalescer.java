@@ -23,7 +23,6 @@ final class Coalescer {
 
   private final ClusterConnection connection;
   private final BatchFormat<?, ?> format;
-  private final int attempt;
 
   // Guarded by this.
   private @Nullable CoalescedCall open;
@@ -38,17 +37,16 @@ final class Coalescer {
 
   private long lingerUntilNanos = System.nanoTime();
 
-  Coalescer(ClusterConnection connection, BatchFormat<?, ?> format, int attempt) {
+  Coalescer(ClusterConnection connection, BatchFormat<?, ?> format) {
     this.connection = connection;
     this.format = format;
-    this.attempt = attempt;
   }
 
   void add(CoalescedCall.Item<?> item) {
     CoalescedCall ready;
     synchronized (this) {
       if (open == null) {
-        open = new CoalescedCall(connection, format, attempt, this::answer);
+        open = new CoalescedCall(connection, format, this::answer);
       }
       open.add(item);
       boolean isLastExpected = expected > 0 && --expected == 0;

@@ -19,10 +19,14 @@ import io.quorumkeep.v1.UnwrapKeyRequest;
 import io.quorumkeep.v1.VerifyMacRequest;
 import io.quorumkeep.v1.WrapKeyRequest;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which calls share a batch. A batch is answered as a whole, so only fast operations do:
@@ -30,7 +34,7 @@ import java.util.stream.IntStream;
  */
 final class Coalescing {
   private static final int MAX_REQUEST_BYTES = 8 << 10;
-  private static final long MIN_TIMEOUT_NANOS = 10 * Coalescer.MAX_WAIT.toNanos();
+  private static final long MIN_TIMEOUT_NANOS = 20 * Coalescer.MAX_WAIT.toNanos();
 
   /** Later attempts go alone, in case the batch itself is the problem. */
   private static final int MAX_ATTEMPTS = 2;
@@ -44,56 +48,62 @@ final class Coalescing {
   private static final Set<KeyAlgorithm> SECRET_KEYS =
       EnumSet.range(KeyAlgorithm.KEY_ALGORITHM_AES_128, KeyAlgorithm.KEY_ALGORITHM_HMAC_SHA224);
 
-  // One for each attempt number, because that selects the site.
-  private final List<Coalescer> retrievals;
-  private final List<Coalescer> computations;
-  private final List<Coalescer> creations;
+  private final ClusterConnection connection;
+  private final Map<BatchFormat<?, ?>, Coalescer> firstAttempts = new HashMap<>();
+
+  /** By the node of the first attempt, because all calls of a batch must avoid the same one. */
+  private final Map<@Nullable NodeState, Map<BatchFormat<?, ?>, Coalescer>> retries =
+      new WeakHashMap<>();
 
   /** The names that turned out to be key pairs. Only a response tells. */
   private final Set<String> keyPairs = ConcurrentHashMap.newKeySet();
 
   Coalescing(ClusterConnection connection) {
-    this.retrievals = coalescers(connection, BatchFormat.RETRIEVE);
-    this.computations = coalescers(connection, BatchFormat.COMPUTE);
-    this.creations = coalescers(connection, BatchFormat.CREATE);
+    this.connection = connection;
+    List.of(BatchFormat.RETRIEVE, BatchFormat.COMPUTE, BatchFormat.CREATE)
+        .forEach(format -> firstAttempts.put(format, new Coalescer(connection, format)));
   }
 
-  private static List<Coalescer> coalescers(
-      ClusterConnection connection, BatchFormat<?, ?> format) {
-    return IntStream.rangeClosed(1, MAX_ATTEMPTS)
-        .mapToObj(attempt -> new Coalescer(connection, format, attempt))
-        .toList();
+  private Coalescer coalescer(BatchFormat<?, ?> format, Route.Leg leg) {
+    if (leg.number() == 1) {
+      return Objects.requireNonNull(firstAttempts.get(format));
+    }
+    synchronized (retries) {
+      return retries
+          .computeIfAbsent(leg.route().firstNode(), node -> new HashMap<>())
+          .computeIfAbsent(format, same -> new Coalescer(connection, format));
+    }
   }
 
   /** Returns a sender that coalesces if it can, and uses {@code alone} otherwise. */
   <A> Attempt.Sender<A> around(UnarySender<? extends Message, A> alone, String traceparent) {
     Message request = alone.request();
-    List<Coalescer> byAttempt = coalescersOf(request);
-    if (byAttempt.isEmpty() || request.getSerializedSize() > MAX_REQUEST_BYTES) {
+    BatchFormat<?, ?> format = formatOf(request);
+    if (format == null || request.getSerializedSize() > MAX_REQUEST_BYTES) {
       return alone;
     }
-    return (number, timeoutNanos, caller) -> {
+    return (leg, timeoutNanos, caller) -> {
       Attempt.Observer<A> observer =
           encryptingKeyOf(request).isEmpty() ? caller : learning(request, caller);
-      if (number > MAX_ATTEMPTS || timeoutNanos < MIN_TIMEOUT_NANOS) {
-        return alone.send(number, timeoutNanos, observer);
+      if (leg.number() > MAX_ATTEMPTS || timeoutNanos < MIN_TIMEOUT_NANOS) {
+        return alone.send(leg, timeoutNanos, observer);
       }
       CoalescedCall.Item<A> item =
-          new CoalescedCall.Item<>(alone, traceparent, timeoutNanos, observer);
-      byAttempt.get(number - 1).add(item);
+          new CoalescedCall.Item<>(alone, leg, traceparent, timeoutNanos, observer);
+      coalescer(format, leg).add(item);
       return item;
     };
   }
 
-  /** Empty if the request must go alone. */
-  private List<Coalescer> coalescersOf(Message request) {
+  /** Null if the request must go alone. */
+  private @Nullable BatchFormat<?, ?> formatOf(Message request) {
     if (request instanceof RetrieveKeyRequest) {
-      return retrievals;
+      return BatchFormat.RETRIEVE;
     }
     if (request instanceof CreateKeyRequest create) {
-      return SECRET_KEYS.contains(create.getAlgorithm()) ? creations : List.of();
+      return SECRET_KEYS.contains(create.getAlgorithm()) ? BatchFormat.CREATE : null;
     }
-    return usesSecretKey(request) ? computations : List.of();
+    return usesSecretKey(request) ? BatchFormat.COMPUTE : null;
   }
 
   private <A> Attempt.Observer<A> learning(Message request, Attempt.Observer<A> caller) {

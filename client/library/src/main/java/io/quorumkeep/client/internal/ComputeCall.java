@@ -35,6 +35,7 @@ final class ComputeCall {
   private final ClusterConnection connection;
   private final Executor caller;
   private final List<ComputeItem> items;
+  private final Route route = new Route();
   private final long deadlineNanos;
   private final CompletableFuture<List<ComputeResult>> done = new CompletableFuture<>();
 
@@ -73,7 +74,7 @@ final class ComputeCall {
     Duration remaining = Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime()));
     var unused =
         connection
-            .call(CryptoServiceGrpc.getComputeMethod(), request.build(), "", remaining)
+            .call(CryptoServiceGrpc.getComputeMethod(), request.build(), "", remaining, route)
             .whenComplete(
                 (response, failure) -> {
                   if (failure == null) {
@@ -103,13 +104,13 @@ final class ComputeCall {
           result.hasError() ? ExceptionTranslator.decode(result.getError(), "") : null;
       if (refusal != null && refusal.retryable()) {
         again.add(places.get(i));
-        wait = Math.max(wait, connection.backoffNanos(rounds, refusal));
+        wait = Math.max(wait, connection.backOff(route.answered(), refusal));
       }
     }
     boolean goOn =
         !again.isEmpty()
             && !done.isDone()
-            && rounds < connection.maxAttempts()
+            && connection.allowsAttempt(rounds, route)
             && System.nanoTime() + wait - deadlineNanos < 0;
     if (!goOn || !connection.later(() -> caller.execute(() -> round(again)), wait)) {
       done.complete(List.of(results));

@@ -8,22 +8,23 @@ import io.grpc.NameResolverRegistry;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** One gRPC channel to all nodes, over mutual TLS. */
 public final class GrpcTransport extends Transport {
-  /** Nodes disconnect whoever pings more often than every 30 seconds. */
+  /** Nodes up to 0.4 disconnect whoever pings more often than every 30 seconds. */
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(40);
 
   private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(4);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
   private static final int FLOW_CONTROL_WINDOW_BYTES = 4 << 20;
   private static final NodeListResolverProvider RESOLVER = new NodeListResolverProvider();
-  private static final SiteAwareBalancerProvider BALANCER = new SiteAwareBalancerProvider();
+  private static final NodeBalancer.Provider BALANCER = new NodeBalancer.Provider();
 
   private final TlsCredentials credentials;
   private final NodeConnectivity nodes;
+  private final NodeSelector selector;
+  private final ResetBudget resets = new ResetBudget();
   private final NetworkThreads threads;
   private final ManagedChannel channel;
 
@@ -32,24 +33,22 @@ public final class GrpcTransport extends Transport {
    *
    * @param site whose nodes are preferred; empty for none
    */
-  public GrpcTransport(List<NodeAddress> addresses, TlsCredentials credentials, String site) {
+  public GrpcTransport(MemberList members, TlsCredentials credentials, String site) {
     FrameLogSuppressor.install();
     NameResolverRegistry.getDefaultRegistry().register(RESOLVER);
     LoadBalancerRegistry.getDefaultRegistry().register(BALANCER);
     SslContext tls = credentials.forGrpc();
     this.credentials = credentials;
-    this.nodes = new NodeConnectivity(addresses);
+    this.nodes = new NodeConnectivity(members.given());
+    this.selector = new NodeSelector(members, site);
     this.threads = new NetworkThreads();
     this.channel =
         threads
             .serve(NettyChannelBuilder.forTarget(NodeListResolverProvider.SCHEME + ":///"))
-            .setNameResolverArg(NodeListResolverProvider.NODES, addresses)
+            .setNameResolverArg(NodeListResolverProvider.TRANSPORT, this)
             .addTransportFilter(nodes)
             .sslContext(tls)
-            .defaultLoadBalancingPolicy(SiteAwareBalancerProvider.POLICY)
-            .intercept(
-                SiteAwarePicker.callingFrom(
-                    new SiteAwarePicker.Caller(site, addresses.size(), this::reconnect)))
+            .defaultLoadBalancingPolicy(NodeBalancer.POLICY)
             .directExecutor()
             .disableRetry()
             .proxyDetector(address -> null)
@@ -69,6 +68,15 @@ public final class GrpcTransport extends Transport {
   @Override
   NodeConnectivity nodes() {
     return nodes;
+  }
+
+  NodeSelector selector() {
+    return selector;
+  }
+
+  @Override
+  boolean mayCancel() {
+    return resets.take();
   }
 
   @Override

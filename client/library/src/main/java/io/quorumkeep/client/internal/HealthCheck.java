@@ -18,18 +18,19 @@ public final class HealthCheck {
   public static ClusterHealth run(ClusterConnection connection, Duration deadline) {
     long end = System.nanoTime() + deadline.toNanos();
     Failure unready = null;
+    Route route = new Route();
     try {
       for (int attempt = 1; ; attempt++) {
-        GetNodeStatusResponse status = ask(connection, end);
+        GetNodeStatusResponse status = ask(connection, route, end);
         if (status.getProblemsCount() == 0) {
           return new ClusterHealth.Up(status.getNode(), status.getLeader());
         }
         String problems = String.join("; ", status.getProblemsList());
         unready =
             Failure.of(ErrorCode.UNAVAILABLE, status.getNode() + " is not ready: " + problems, "");
-        long wait = connection.backoffNanos(attempt, unready);
+        long wait = connection.backOff(route.answered(), unready);
         CompletableFuture<Boolean> pause = new CompletableFuture<>();
-        if (attempt >= connection.maxAttempts()
+        if (!connection.allowsAttempt(attempt, route)
             || System.nanoTime() + wait - end >= 0
             || !connection.later(() -> pause.complete(true), wait)) {
           return new ClusterHealth.Down(QuorumkeepException.of(unready, null));
@@ -42,7 +43,7 @@ public final class HealthCheck {
     }
   }
 
-  private static GetNodeStatusResponse ask(ClusterConnection connection, long end) {
+  private static GetNodeStatusResponse ask(ClusterConnection connection, Route route, long end) {
     return ResultHandoff.await(
         new RetryingCall<>(
                 connection,
@@ -51,7 +52,8 @@ public final class HealthCheck {
                     ClusterServiceGrpc.getGetNodeStatusMethod(),
                     GetNodeStatusRequest.getDefaultInstance()),
                 "",
-                Duration.ofNanos(Math.max(1, end - System.nanoTime())))
+                Duration.ofNanos(Math.max(1, end - System.nanoTime())),
+                route)
             .start());
   }
 }

@@ -17,9 +17,10 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.http.HttpConnectTimeoutException;
 import java.security.cert.CertificateException;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -30,7 +31,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -44,9 +44,10 @@ public final class HttpTransport extends Transport {
   private static final int MAX_RUNNING = 32;
 
   private static final int MAX_RUNNING_LEASE_CHECKS = 8;
-  private static final long AVOID_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final int MAX_RUNNING_PROBES = 16;
 
-  private final List<NodeAddress> addresses;
+  private final MemberList members;
+  private final NodeSelector selector;
   private final TlsCredentials credentials;
   private final ProtobufOverHttp http;
   private final NodeConnectivity nodes;
@@ -56,29 +57,33 @@ public final class HttpTransport extends Transport {
   private final CallQueue leaseChecks =
       new CallQueue("quorumkeep-client-leases", MAX_RUNNING_LEASE_CHECKS);
 
+  private final CallQueue probes = new CallQueue("quorumkeep-client-probes", MAX_RUNNING_PROBES);
   private final Set<Call<?, ?>> open = ConcurrentHashMap.newKeySet();
-  private final Map<NodeAddress, Long> failedAtNanos = new ConcurrentHashMap<>();
-  private final AtomicInteger turn = new AtomicInteger();
+
+  /** The node of each call that occupies a thread. Guarded by itself. */
+  private final List<NodeState> running = new ArrayList<>();
+
   private final Channel channel =
       new Channel() {
         @Override
         public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
-          return new Call<>(method, Objects.requireNonNull(options.getDeadline()));
+          return new Call<>(method, options);
         }
 
         @Override
         public String authority() {
-          return addresses.get(0).authority();
+          return members.given().get(0).authority();
         }
       };
 
   /** Takes ownership of the credentials. */
-  public HttpTransport(
-      List<NodeAddress> addresses, TlsCredentials credentials, Supplier<String> tokens) {
-    this.addresses = List.copyOf(addresses);
+  public HttpTransport(MemberList members, TlsCredentials credentials, Supplier<String> tokens) {
+    this.members = members;
+    this.selector = new NodeSelector(members, "");
     this.credentials = credentials;
     this.http = new ProtobufOverHttp(credentials.forHttp(), tokens);
-    this.nodes = new NodeConnectivity(addresses);
+    this.nodes = new NodeConnectivity(members.given());
+    updateAddresses();
   }
 
   @Override
@@ -96,37 +101,60 @@ public final class HttpTransport extends Transport {
   void reconnect() {}
 
   @Override
+  boolean mayCancel() {
+    return true;
+  }
+
+  @Override
   public void close() {
     calls.close();
     leaseChecks.close();
+    probes.close();
     open.forEach(call -> call.fail(Status.UNAVAILABLE.withDescription("the client is closed")));
     credentials.close();
     http.close();
   }
 
-  /** The next node that has not failed lately, or just the next one if all have. */
-  private NodeAddress nextNode() {
-    long now = System.nanoTime();
-    failedAtNanos.values().removeIf(failed -> now - failed > AVOID_NANOS);
-    List<NodeAddress> good =
-        addresses.stream().filter(node -> !failedAtNanos.containsKey(node)).toList();
-    List<NodeAddress> choice = good.isEmpty() ? addresses : good;
-    return choice.get(Math.floorMod(turn.getAndIncrement(), choice.size()));
+  /** Members advertise only their gRPC addresses, so their hosts are tried at the given port. */
+  private synchronized void updateAddresses() {
+    List<InetSocketAddress> given =
+        members.given().stream()
+            .map(node -> InetSocketAddress.createUnresolved(node.host(), node.port()))
+            .toList();
+    Set<InetSocketAddress> all = new LinkedHashSet<>(given);
+    members
+        .discovered()
+        .forEach(
+            node ->
+                all.add(InetSocketAddress.createUnresolved(node.host(), given.get(0).getPort())));
+    selector.setConnected(all, given, System.nanoTime());
   }
 
-  private void setReachable(NodeAddress node, boolean reachable) {
-    nodes.setConnected(node, reachable);
-    if (reachable) {
-      failedAtNanos.remove(node);
-    } else {
-      failedAtNanos.put(node, System.nanoTime());
+  /** A node that hangs must not get all threads, or no call could go to another. */
+  private NodeState occupy(Route.Leg leg) {
+    synchronized (running) {
+      NodeState node =
+          Objects.requireNonNull(
+              selector.pick(
+                  leg,
+                  each -> Collections.frequency(running, each) < MAX_RUNNING / 2,
+                  each -> true,
+                  System.nanoTime()));
+      running.add(node);
+      return node;
     }
   }
 
-  /** One attempt. */
+  private void release(NodeState node) {
+    synchronized (running) {
+      running.remove(node);
+    }
+  }
+
+  /** One attempt, or a probe. */
   private final class Call<Q, A> extends ClientCall<Q, A> {
     private final MethodDescriptor<Q, A> method;
-    private final Deadline deadline;
+    private final CallOptions options;
     private final CompletableFuture<A> result = new CompletableFuture<>();
     private final Metadata headers = new Metadata();
 
@@ -135,15 +163,16 @@ public final class HttpTransport extends Transport {
 
     private volatile @Nullable Future<?> task;
 
-    Call(MethodDescriptor<Q, A> method, Deadline deadline) {
+    Call(MethodDescriptor<Q, A> method, CallOptions options) {
       this.method = method;
-      this.deadline = deadline;
+      this.options = options;
     }
 
     @Override
     public void start(Listener<A> listener, Metadata given) {
       headers.merge(given);
       open.add(this);
+      Deadline deadline = Objects.requireNonNull(options.getDeadline());
       var unused =
           result
               .orTimeout(deadline.timeRemaining(TimeUnit.NANOSECONDS), TimeUnit.NANOSECONDS)
@@ -162,7 +191,7 @@ public final class HttpTransport extends Transport {
       if (failure instanceof TimeoutException) {
         status = Status.DEADLINE_EXCEEDED;
         if (node != null) {
-          setReachable(node, false);
+          nodes.setConnected(node, false);
         }
       } else if (failure instanceof CancellationException) {
         status = Status.CANCELLED;
@@ -170,18 +199,22 @@ public final class HttpTransport extends Transport {
       listener.onClose(
           status,
           Objects.requireNonNullElseGet(Status.trailersFromThrowable(failure), Metadata::new));
-      Future<?> running = task;
-      if (running != null) {
-        running.cancel(true);
+      Future<?> exchange = task;
+      if (exchange != null) {
+        exchange.cancel(true);
       }
     }
 
     @Override
     public void sendMessage(Q request) {
-      FutureTask<?> exchange = new FutureTask<>(() -> exchange(request), true);
+      NodeState probed = options.getOption(NodeProbe.TARGET);
+      FutureTask<?> exchange =
+          new FutureTask<>(
+              probed == null ? () -> attempt(request) : () -> exchange(probed, request), true);
       task = exchange;
       try {
-        CallQueue queue = request instanceof CheckLeasesRequest ? leaseChecks : calls;
+        CallQueue ofCallers = request instanceof CheckLeasesRequest ? leaseChecks : calls;
+        CallQueue queue = probed == null ? ofCallers : probes;
         if (!queue.offer(exchange, ((Message) request).getSerializedSize())) {
           fail(
               Status.RESOURCE_EXHAUSTED.withDescription(
@@ -196,18 +229,29 @@ public final class HttpTransport extends Transport {
       }
     }
 
-    private void exchange(Q request) {
-      NodeAddress node = nextNode();
+    private void attempt(Q request) {
+      NodeState node = occupy(options.getOption(Route.LEG));
+      try {
+        NodeProbe.startDue(selector, channel, HttpTransport.this::updateAddresses);
+        exchange(node, request);
+      } finally {
+        release(node);
+      }
+    }
+
+    private void exchange(NodeState target, Q request) {
+      NodeAddress node =
+          new NodeAddress(target.address().getHostString(), target.address().getPort());
       try {
         String token = http.token();
         if (!result.isDone()) {
           asked = node;
           ProtobufOverHttp.Response response = http.post(node, method, request, headers, token);
-          setReachable(node, true);
+          nodes.setConnected(node, true);
           result.complete(response.read(method));
         }
       } catch (IOException e) {
-        setReachable(node, false);
+        nodes.setConnected(node, false);
         failToReach(e);
       } catch (InterruptedException e) {
         result.cancel(false);

@@ -14,24 +14,34 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Resolves {@code quorumkeep:///} to every address of every node that the client was given.
+ * Resolves {@code quorumkeep:///} to every address of every node that the client was given or has
+ * discovered.
  *
  * <p>gRPC's own resolvers accept only one host name. Here each address is a group of its own, so
- * that {@code round_robin} uses all of them. It keeps the host that the user wrote for the node,
- * and the certificate of the node is checked against that host.
+ * that the balancer uses all of them. It keeps the host that the user wrote for the node, and the
+ * certificate of the node is checked against that host.
  */
 final class NodeListResolverProvider extends NameResolverProvider {
   static final String SCHEME = "quorumkeep";
 
-  /** The nodes, which the channel hands over beside its target. */
-  static final NameResolver.Args.Key<List<NodeAddress>> NODES =
-      NameResolver.Args.Key.create("quorumkeep-nodes");
+  /** The channel hands this over beside its target. */
+  static final NameResolver.Args.Key<GrpcTransport> TRANSPORT =
+      NameResolver.Args.Key.create("quorumkeep-transport");
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeListResolverProvider.class);
 
   /** Lower than that of DNS, which must stay the default for other channels in this process. */
   private static final int PRIORITY = 4;
@@ -58,28 +68,40 @@ final class NodeListResolverProvider extends NameResolverProvider {
 
   @Override
   public @Nullable NameResolver newNameResolver(URI target, NameResolver.Args args) {
-    List<NodeAddress> nodes = args.getArg(NODES);
-    if (!SCHEME.equals(target.getScheme()) || nodes == null) {
+    GrpcTransport transport = args.getArg(TRANSPORT);
+    if (!SCHEME.equals(target.getScheme()) || transport == null) {
       return null;
     }
     Executor executor = args.getOffloadExecutor();
-    return new NodeListResolver(nodes, executor == null ? Runnable::run : executor);
+    return new NodeListResolver(transport, executor == null ? Runnable::run : executor);
   }
 
-  /** Looks the hosts up again whenever the channel lost a connection. */
+  static Status noSuchHost(MemberList members) {
+    return Status.UNAVAILABLE.withDescription(
+        "no such host: "
+            + String.join(", ", members.given().stream().map(NodeAddress::host).toList()));
+  }
+
   private static final class NodeListResolver extends NameResolver {
-    private final List<NodeAddress> nodes;
+    private final GrpcTransport transport;
+    private final MemberList members;
     private final Executor lookups;
+    private final AtomicInteger requested = new AtomicInteger();
+
+    /** A name that stops resolving keeps its addresses, so an outage of DNS ends no connection. */
+    private final Map<NodeAddress, List<InetSocketAddress>> resolved = new HashMap<>();
+
     private @Nullable Listener2 listener;
 
-    NodeListResolver(List<NodeAddress> nodes, Executor lookups) {
-      this.nodes = nodes;
+    NodeListResolver(GrpcTransport transport, Executor lookups) {
+      this.transport = transport;
+      this.members = transport.selector().members();
       this.lookups = lookups;
     }
 
     @Override
     public String getServiceAuthority() {
-      return nodes.get(0).authority();
+      return members.given().get(0).authority();
     }
 
     @Override
@@ -88,44 +110,76 @@ final class NodeListResolverProvider extends NameResolverProvider {
       refresh();
     }
 
+    /** One round of lookups runs at a time. */
     @Override
     public void refresh() {
-      FrameLogSuppressor
-          .install(); // The application may have replaced it since the last connection.
+      // The application may have replaced it since the last connection.
+      FrameLogSuppressor.install();
       Listener2 told = listener;
-      if (told != null) {
-        lookups.execute(() -> told.onResult(lookUpAll()));
+      if (told != null && requested.getAndIncrement() == 0) {
+        lookups.execute(
+            () -> {
+              for (int due = requested.get(); due > 0; due = requested.addAndGet(-due)) {
+                lookUpAll(told);
+              }
+            });
       }
     }
 
     @Override
     public void shutdown() {}
 
-    private ResolutionResult lookUpAll() {
-      List<EquivalentAddressGroup> groups = new ArrayList<>();
-      List<String> unknown = new ArrayList<>();
-      for (NodeAddress node : nodes) {
-        try {
-          for (InetAddress address : InetAddress.getAllByName(node.host())) {
-            groups.add(
-                new EquivalentAddressGroup(
-                    new InetSocketAddress(
-                        // The address keeps the host as the user wrote it, for messages.
-                        InetAddress.getByAddress(node.host(), address.getAddress()), node.port()),
-                    Attributes.newBuilder()
-                        .set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, node.authority())
-                        .build()));
-          }
-        } catch (UnknownHostException e) {
-          unknown.add(node.host());
-        }
+    /** The given names come first, because the others may take long to fail. */
+    private void lookUpAll(Listener2 told) {
+      List<NodeAddress> all =
+          Stream.concat(members.given().stream(), members.discovered().stream())
+              .distinct()
+              .toList();
+      resolved.keySet().retainAll(all);
+      members.given().forEach(this::lookUp);
+      told.onResult(result(all));
+      if (!members.given().containsAll(all)) {
+        all.stream().filter(node -> !members.given().contains(node)).forEach(this::lookUp);
+        told.onResult(result(all));
       }
-      StatusOr<List<EquivalentAddressGroup>> result =
-          groups.isEmpty()
-              ? StatusOr.fromStatus(
-                  Status.UNAVAILABLE.withDescription("no such host: " + String.join(", ", unknown)))
-              : StatusOr.fromValue(groups);
-      return ResolutionResult.newBuilder().setAddressesOrError(result).build();
+    }
+
+    private void lookUp(NodeAddress node) {
+      try {
+        List<InetSocketAddress> addresses = new ArrayList<>();
+        for (InetAddress address : InetAddress.getAllByName(node.host())) {
+          // The address keeps the host as the user wrote it, for messages.
+          addresses.add(
+              new InetSocketAddress(
+                  InetAddress.getByAddress(node.host(), address.getAddress()), node.port()));
+        }
+        resolved.put(node, addresses);
+      } catch (UnknownHostException e) {
+        LOG.debug("cannot resolve {}: {}", node, e.getMessage());
+      }
+    }
+
+    private ResolutionResult result(List<NodeAddress> all) {
+      Map<InetSocketAddress, EquivalentAddressGroup> groups = new LinkedHashMap<>();
+      for (NodeAddress node : all) {
+        Attributes attributes =
+            Attributes.newBuilder()
+                .set(EquivalentAddressGroup.ATTR_AUTHORITY_OVERRIDE, node.authority())
+                .set(NodeBalancer.GIVEN, members.given().contains(node))
+                .build();
+        resolved
+            .getOrDefault(node, List.of())
+            .forEach(
+                address ->
+                    groups.putIfAbsent(address, new EquivalentAddressGroup(address, attributes)));
+      }
+      return ResolutionResult.newBuilder()
+          .setAddressesOrError(
+              groups.isEmpty()
+                  ? StatusOr.fromStatus(noSuchHost(members))
+                  : StatusOr.fromValue(List.copyOf(groups.values())))
+          .setAttributes(Attributes.newBuilder().set(NodeBalancer.TRANSPORT, transport).build())
+          .build();
     }
   }
 }

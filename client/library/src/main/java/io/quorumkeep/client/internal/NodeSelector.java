@@ -2,152 +2,187 @@
 package io.quorumkeep.client.internal;
 
 import io.quorumkeep.v1.GetNodeStatusResponse;
-import java.time.Duration;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which of the connected nodes gets a call. Not thread-safe.
+ * Decides which of the connected nodes gets an attempt, for both transports. Thread-safe.
  *
- * <p>Calls go to the ready nodes in the client's site, or else to all ready nodes, or else to all.
- * A node that has just started is slow until the JIT has compiled its code, and that needs calls.
- * So its share starts small and grows with its uptime (slow start).
- *
- * @param <N> identifies a node
+ * <p>A node that has just started is slow until the JIT has compiled its code, and that needs
+ * calls. So its share starts small and grows with its uptime (slow start).
  */
-final class NodeSelector<N> {
-  private static final long WARM_NANOS = Duration.ofMinutes(2).toNanos();
+final class NodeSelector {
+  /** Unless it has another reason, a client probes only after this many calls. */
+  static final int CALLS_BEFORE_PROBING = 100;
+
   private static final double MIN_WEIGHT = 0.005;
 
   /** The client leaves its site while the nodes there are this much less far into their warm-up. */
   private static final double MAX_SITE_LAG = 0.5;
 
-  private static final long PROBE_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
-  private static final long UNREADY_PROBE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+  private final MemberList members;
+  private final String site;
+  private final Map<InetSocketAddress, NodeState> nodes = new LinkedHashMap<>();
 
-  private final Map<N, Node> nodes = new LinkedHashMap<>();
-  private @Nullable Node last;
+  /** Stride scheduling: the lowest is picked, and advances by the inverse of its weight. */
+  private final Map<NodeState, Double> nextTurns = new HashMap<>();
+
+  private Set<InetSocketAddress> given = Set.of();
   private double turn;
+  private int callsUntilProbing;
 
-  private final class Node {
-    private final N id;
-    private boolean ready;
-    private boolean nearby;
-    private boolean offloaded;
-    private long startedNanos;
-    private boolean probing;
-    private long nextProbeNanos;
-
-    /** Stride scheduling: the lowest is picked, and advances by the inverse of its weight. */
-    private double nextTurn;
-
-    Node(N id, long now) {
-      this.id = id;
-      this.startedNanos = now - WARM_NANOS;
-      this.nextProbeNanos = now;
-    }
-
-    /** From 0 at its start to 1. */
-    double warmth(long now) {
-      return Math.min(1, (double) (now - startedNanos) / WARM_NANOS);
-    }
+  /** The site is that of the client, or empty. */
+  NodeSelector(MemberList members, String site) {
+    this.members = members;
+    this.site = site;
+    this.callsUntilProbing = members.discovers() || !site.isEmpty() ? 0 : CALLS_BEFORE_PROBING;
   }
 
-  /** Forgets what it knew of all other nodes, because they may come back as new processes. */
-  void setConnected(Collection<N> connected, long now) {
+  MemberList members() {
+    return members;
+  }
+
+  /**
+   * Forgets what it knew of all other nodes, because they may come back as new processes.
+   *
+   * @param givenAddresses what the addresses that the user gave resolve to
+   */
+  synchronized void setConnected(
+      Collection<InetSocketAddress> connected,
+      Collection<InetSocketAddress> givenAddresses,
+      long now) {
+    given = Set.copyOf(givenAddresses);
     nodes.keySet().retainAll(connected);
-    connected.forEach(id -> nodes.putIfAbsent(id, new Node(id, now)));
+    connected.forEach(address -> nodes.putIfAbsent(address, new NodeState(address, now)));
+    nextTurns.keySet().retainAll(nodes.values());
   }
 
   /** The nodes to ask for their status now. Each must be followed by {@link #probed}. */
-  List<N> dueForProbe(long now) {
-    List<N> due = new ArrayList<>();
-    for (Node node : nodes.values()) {
-      if (!node.probing && now - node.nextProbeNanos >= 0) {
-        node.probing = true;
-        due.add(node.id);
-      }
-    }
-    return due;
+  synchronized List<NodeState> dueForProbe(long now) {
+    return callsUntilProbing > 0
+        ? List.of()
+        : matching(nodes.values(), node -> node.beginProbe(now));
+  }
+
+  /** Takes a node's status, or null if it gave none. Returns whether the members have changed. */
+  synchronized boolean probed(NodeState node, @Nullable GetNodeStatusResponse status, long now) {
+    node.probed(status, now);
+    return status != null && members.learn(status, isGiven(node));
   }
 
   /**
-   * Takes a node's status. An older build, which reports no uptime, counts as warm.
+   * Assigns a node to an attempt. Null if it may use none of the connected ones.
    *
-   * @param status null if it did not respond
-   * @param site of the client; empty for none
+   * @param hasRoom whether a ready node can take another call
+   * @param preferred decides among equally healthy nodes
    */
-  void probed(N id, @Nullable GetNodeStatusResponse status, String site, long now) {
-    Node node = nodes.get(id);
-    if (node == null) {
-      return;
+  synchronized @Nullable NodeState pick(
+      Route.Leg leg, Predicate<NodeState> hasRoom, Predicate<NodeState> preferred, long now) {
+    Route route = leg.route();
+    boolean isRetry = leg.number() > 1;
+    callsUntilProbing = isRetry ? 0 : Math.max(0, callsUntilProbing - 1);
+    // Whoever gives one address and asks about a node means that node.
+    boolean isPinned = route.isNodeSpecific() && members.given().size() == 1;
+    List<NodeState> usable =
+        matching(
+            nodes.values(),
+            node ->
+                isGiven(node)
+                    || (!isPinned && node.hasRecentStatus(now) && members.admits(node.status())));
+    if (usable.isEmpty()) {
+      return null;
     }
-    node.probing = false;
-    node.ready = status != null && status.getProblemsCount() == 0;
-    node.nearby = status != null && !site.isEmpty() && site.equals(status.getSite());
-    node.offloaded = status != null && status.getOffloaded();
-    node.nextProbeNanos = now + (node.ready ? PROBE_INTERVAL_NANOS : UNREADY_PROBE_INTERVAL_NANOS);
-    if (status != null && status.hasUptime()) {
-      double uptimeNanos = status.getUptime().getSeconds() * 1e9 + status.getUptime().getNanos();
-      node.startedNanos = now - (long) Math.max(0, Math.min(uptimeNanos, (double) WARM_NANOS));
+    List<NodeState> candidates = isRetry ? forRetry(usable, route, now) : usable;
+    candidates = narrow(candidates, node -> !node.isSilent(now));
+    candidates = narrow(candidates, NodeState::isReady);
+    candidates = narrow(candidates, hasRoom);
+    candidates = narrow(candidates, node -> !node.hasFailedLately(now));
+    if (prefersSite(usable, now)) {
+      // Every second attempt avoids the site, because all of it may be cut off.
+      candidates = narrow(candidates, node -> isNearby(node) == (leg.number() % 2 == 1));
     }
+    candidates = narrow(candidates, node -> !isAlias(node, usable));
+    NodeState picked = takeTurn(narrow(candidates, preferred), now);
+    picked.called(now);
+    leg.assign(picked, leg.number() < usable.size());
+    return picked;
   }
 
-  /**
-   * Picks the node for a call. At least one must be connected.
-   *
-   * @param elsewhere avoids the client's site, or else the node that was picked last
-   */
-  N pick(boolean elsewhere, long now) {
-    return pick(elsewhere, node -> true, now);
+  private static List<NodeState> forRetry(List<NodeState> usable, Route route, long now) {
+    List<NodeState> awaited = matching(usable, route::isWaitingFor);
+    List<NodeState> others =
+        narrow(usable, node -> awaited.stream().noneMatch(each -> isSameNode(each, node)));
+    List<NodeState> responsive = narrow(others, node -> !node.isSilent(now));
+    long fewest = responsive.stream().mapToLong(route::attemptsAt).min().orElseThrow();
+    return narrow(responsive, node -> route.attemptsAt(node) == fewest);
   }
 
-  /** As {@link #pick}, for a batch of retrievals: avoids a leader that asks for it. */
-  N pickForBatch(boolean elsewhere, long now) {
-    return pick(elsewhere, node -> !node.offloaded, now);
-  }
-
-  private N pick(boolean elsewhere, Predicate<Node> preferred, long now) {
-    List<Node> candidates = List.copyOf(nodes.values());
-    if (prefersSite(now)) {
-      candidates = narrow(candidates, node -> (node.nearby && node.ready) != elsewhere);
-    } else if (elsewhere) {
-      candidates = narrow(candidates, node -> !node.equals(last));
-    }
-    candidates = narrow(narrow(candidates, node -> node.ready), preferred);
-    Node picked = candidates.get(0);
-    for (Node node : candidates) {
-      node.nextTurn = Math.max(node.nextTurn, turn);
-      picked = node.nextTurn < picked.nextTurn ? node : picked;
-    }
+  private NodeState takeTurn(List<NodeState> candidates, long now) {
+    NodeState picked = Collections.min(candidates, Comparator.comparingDouble(this::nextTurn));
     double warmth = picked.warmth(now);
-    turn = picked.nextTurn;
-    picked.nextTurn += 1 / Math.max(MIN_WEIGHT, warmth * warmth);
-    last = picked;
-    return picked.id;
+    turn = nextTurn(picked);
+    nextTurns.put(picked, turn + 1 / Math.max(MIN_WEIGHT, warmth * warmth));
+    return picked;
   }
 
-  private boolean prefersSite(long now) {
+  private double nextTurn(NodeState node) {
+    return Math.max(turn, nextTurns.getOrDefault(node, turn));
+  }
+
+  private boolean isGiven(NodeState node) {
+    return given.contains(node.address());
+  }
+
+  /**
+   * Whether a given address, such as a load balancer's, leads to a node that is also reached
+   * directly.
+   */
+  private boolean isAlias(NodeState node, List<NodeState> usable) {
+    return isGiven(node)
+        && usable.stream().anyMatch(other -> !isGiven(other) && isSameNode(node, other));
+  }
+
+  private static boolean isSameNode(NodeState one, NodeState other) {
+    String name = one.status().getNode();
+    return one.equals(other) || (!name.isEmpty() && name.equals(other.status().getNode()));
+  }
+
+  private boolean isNearby(NodeState node) {
+    return site.equals(node.status().getSite());
+  }
+
+  private boolean prefersSite(List<NodeState> usable, long now) {
+    if (site.isEmpty()) {
+      return false;
+    }
     double nearby = -1;
     double anywhere = 0;
-    for (Node node : nodes.values()) {
-      if (node.ready) {
-        anywhere = Math.max(anywhere, node.warmth(now));
-        nearby = node.nearby ? Math.max(nearby, node.warmth(now)) : nearby;
-      }
+    for (NodeState node : matching(usable, NodeState::isReady)) {
+      anywhere = Math.max(anywhere, node.warmth(now));
+      nearby = isNearby(node) ? Math.max(nearby, node.warmth(now)) : nearby;
     }
     return anywhere - nearby <= MAX_SITE_LAG;
   }
 
   /** The nodes that match, or all if none does. */
-  private List<Node> narrow(List<Node> all, Predicate<Node> wanted) {
-    List<Node> matching = new ArrayList<>(all);
-    matching.removeIf(wanted.negate());
+  private static List<NodeState> narrow(List<NodeState> all, Predicate<NodeState> wanted) {
+    List<NodeState> matching = matching(all, wanted);
     return matching.isEmpty() ? all : matching;
+  }
+
+  private static List<NodeState> matching(Collection<NodeState> all, Predicate<NodeState> wanted) {
+    List<NodeState> matching = new ArrayList<>(all);
+    matching.removeIf(wanted.negate());
+    return matching;
   }
 }

@@ -5,26 +5,30 @@ import io.quorumkeep.client.ErrorCode;
 import io.quorumkeep.client.Failure;
 import io.quorumkeep.client.QuorumkeepException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Retries one request until a node responds or rejects it, or the deadline passes. All attempts
- * have the same request id, and each goes to the next node.
+ * have the same request id, and each avoids the nodes of the earlier ones.
  *
- * <p>If a node does not answer at all, the client gives it up after half of the time that is left.
- * So a node that hangs does not use up the deadline. This happens only once. The next attempt may
- * use all the time that is left, because the whole cluster may be slow.
+ * <p>If an attempt has no response after half of the time that is left, a second one starts beside
+ * it (hedging), and the first response counts. The client cannot tell a node that hangs from one
+ * that waits for an election, so it gives up on neither. A call hedges only once.
  */
-final class RetryingCall<A> implements Attempt.Observer<A> {
+final class RetryingCall<A> {
   /** What fails inside of a node may work at another, but hardly gets better with time. */
   private static final int MAX_INTERNAL_ERRORS = 16;
 
   private final ClusterConnection connection;
   private final Attempt.Sender<A> sender;
   private final String requestId;
+  private final Route route;
   private final Duration deadline;
   private final long deadlineNanos;
   private final CompletableFuture<A> result = new CompletableFuture<>();
@@ -32,15 +36,17 @@ final class RetryingCall<A> implements Attempt.Observer<A> {
   /** The nodes that received the request. */
   private final Set<String> asked = new LinkedHashSet<>();
 
-  // Only one attempt runs at a time, and the timer hands these fields over to the next one.
+  // Guarded by this, as is the set above.
+  private final List<Running> running = new ArrayList<>(1);
+  private int scheduled;
   private int attempts;
   private int internalErrors;
 
-  private boolean wasSilent;
+  private boolean isHedged;
+  private boolean isAnswered;
   private @Nullable QuorumkeepException lastFailure;
   private @Nullable QuorumkeepException lastAnswer;
   private boolean outcomeUnknown;
-  private volatile @Nullable Attempt running;
 
   /**
    * Prepares a call.
@@ -48,7 +54,12 @@ final class RetryingCall<A> implements Attempt.Observer<A> {
    * @param deadline for all attempts together
    */
   RetryingCall(
-      ClusterConnection connection, Attempt.Sender<A> sender, String requestId, Duration deadline) {
+      ClusterConnection connection,
+      Attempt.Sender<A> sender,
+      String requestId,
+      Duration deadline,
+      Route route) {
+    this.route = route;
     this.connection = connection;
     this.sender = sender;
     this.requestId = requestId;
@@ -59,60 +70,94 @@ final class RetryingCall<A> implements Attempt.Observer<A> {
   /** Starts the call. Cancelling the future cancels it. */
   CompletableFuture<A> start() {
     attempt();
-    var unused = result.whenComplete((answer, failure) -> cancelIfGivenUp());
+    var unused = result.whenComplete((answer, failure) -> stillRunning().forEach(Running::cancel));
     return result;
   }
 
   private void attempt() {
-    if (result.isDone()) {
-      return;
-    }
     long remaining = deadlineNanos - System.nanoTime();
-    QuorumkeepException last = lastFailure;
-    if (remaining <= 0 && last != null) {
-      giveUp(last);
+    Running next = begin(remaining);
+    if (next == null) {
+      giveUpIfIdle();
       return;
     }
-    attempts++;
-    long allowed = wasSilent || attempts == connection.maxAttempts() ? remaining : remaining / 2;
-    running = sender.send(attempts, allowed, this);
-    if (result.isDone()) {
-      cancelIfGivenUp();
+    next.attempt = sender.send(next.leg, remaining, next);
+    if (result.isDone() && stillRunning().contains(next)) {
+      next.cancel();
     }
   }
 
-  @Override
-  public void answered(A response, String node) {
-    result.complete(response);
+  /** Null if it is too late. */
+  private synchronized @Nullable Running begin(long remaining) {
+    scheduled = Math.max(0, scheduled - 1);
+    if (result.isDone() || (remaining <= 0 && attempts > 0)) {
+      return null;
+    }
+    Running next = new Running(route.next());
+    running.add(next);
+    attempts++;
+    if (!isHedged && connection.allowsAttempt(attempts, route)) {
+      next.hedge = connection.schedule(() -> hedge(next), remaining / 2);
+    }
+    return next;
   }
 
-  @Override
-  public void failed(Throwable thrown, String node) {
-    QuorumkeepException failure = ExceptionTranslator.ofCall(thrown, requestId);
+  private void hedge(Running overdue) {
+    synchronized (this) {
+      if (!running.contains(overdue)) {
+        return;
+      }
+      isHedged = true;
+      scheduled++;
+    }
+    overdue.leg.overdue();
+    attempt();
+  }
 
+  private synchronized List<Running> stillRunning() {
+    return List.copyOf(running);
+  }
+
+  private void onFailure(Running ended, Throwable thrown, String node) {
+    QuorumkeepException failure = ExceptionTranslator.ofCall(thrown, requestId);
+    long wait = connection.backOff(ended.leg, failure.failure());
+    synchronized (this) {
+      running.remove(ended);
+      note(failure, node);
+      boolean goesOn =
+          (failure.retryable() || failure.code() == ErrorCode.DEADLINE_EXCEEDED)
+              && internalErrors < MAX_INTERNAL_ERRORS
+              && (connection.allowsAttempt(attempts + scheduled, route)
+                  || ExceptionTranslator.isOfBusyNode(thrown))
+              && wait < deadlineNanos - System.nanoTime();
+      scheduled += goesOn && connection.later(this::attempt, wait) ? 1 : 0;
+    }
+    connection.noteUnavailable(failure);
+    if (decides(failure)) {
+      giveUp(failure);
+    } else {
+      giveUpIfIdle();
+    }
+  }
+
+  private void note(QuorumkeepException failure, String node) {
     boolean arrived = !node.isEmpty();
     if (arrived && !node.equals(Attempt.ANY_NODE)) {
       asked.add(node);
     }
-    boolean silent = failure.code() == ErrorCode.DEADLINE_EXCEEDED;
-    wasSilent |= silent;
     lastFailure = failure;
-    lastAnswer = silent ? lastAnswer : failure;
-    boolean lastWord = !silent && !failure.retryable();
+    lastAnswer = failure.code() == ErrorCode.DEADLINE_EXCEEDED ? lastAnswer : failure;
     outcomeUnknown = (failure.outcomeUnknown() && arrived) || (outcomeUnknown && !decides(failure));
-    long remaining = deadlineNanos - System.nanoTime();
-    long wait = connection.backoffNanos(attempts, failure.failure());
     internalErrors += failure.code() == ErrorCode.INTERNAL ? 1 : 0;
-    boolean enough =
-        internalErrors >= MAX_INTERNAL_ERRORS
-            || (attempts >= connection.maxAttempts() && !ExceptionTranslator.isOfBusyNode(thrown));
-    if (lastWord || enough || wait >= remaining) {
-      giveUp(failure);
-      return;
+  }
+
+  private void giveUpIfIdle() {
+    QuorumkeepException last;
+    synchronized (this) {
+      last = running.isEmpty() && scheduled == 0 && !isAnswered ? lastFailure : null;
     }
-    connection.noteUnavailable(failure);
-    if (!connection.later(this::attempt, wait)) {
-      giveUp(failure);
+    if (last != null) {
+      giveUp(last);
     }
   }
 
@@ -134,6 +179,10 @@ final class RetryingCall<A> implements Attempt.Observer<A> {
   }
 
   private void giveUp(QuorumkeepException last) {
+    result.completeExceptionally(summary(last));
+  }
+
+  private synchronized QuorumkeepException summary(QuorumkeepException last) {
     // Without a request id there is nothing that the caller could repeat or look up.
     Failure failure =
         last.failure().of(requestId, attempts, outcomeUnknown && !requestId.isEmpty());
@@ -142,7 +191,7 @@ final class RetryingCall<A> implements Attempt.Observer<A> {
     if (nobodyAnswered && !failure.reason().equals(ExceptionTranslator.TLS_REASON)) {
       failure = failure.explained(explanation(failure));
     }
-    result.completeExceptionally(QuorumkeepException.of(failure, last.getCause()));
+    return QuorumkeepException.of(failure, last.getCause());
   }
 
   /** What an engineer needs to know to find the fault. */
@@ -161,12 +210,48 @@ final class RetryingCall<A> implements Attempt.Observer<A> {
     return connection.nodes().explain(problem, asked);
   }
 
-  private void cancelIfGivenUp() {
-    Attempt attempt = running;
-    if (result.isCancelled()
-        && attempt != null
-        && (!attempt.resetsStream() || connection.mayReset())) {
-      attempt.cancel();
+  /** An attempt until it ends. */
+  private final class Running implements Attempt.Observer<A> {
+    private final Route.Leg leg;
+    private volatile @Nullable Attempt attempt;
+    private volatile @Nullable Future<?> hedge;
+
+    Running(Route.Leg leg) {
+      this.leg = leg;
+    }
+
+    @Override
+    public void answered(A response, String node) {
+      cancelHedge();
+      leg.answered();
+      synchronized (RetryingCall.this) {
+        running.remove(this);
+        isAnswered = true;
+      }
+      result.complete(response);
+    }
+
+    @Override
+    public void failed(Throwable thrown, String node) {
+      cancelHedge();
+      if (!result.isDone()) {
+        onFailure(this, thrown, node);
+      }
+    }
+
+    void cancel() {
+      cancelHedge();
+      Attempt sent = attempt;
+      if (sent != null && (!sent.resetsStream() || connection.mayReset())) {
+        sent.cancel();
+      }
+    }
+
+    private void cancelHedge() {
+      Future<?> timer = hedge;
+      if (timer != null) {
+        timer.cancel(false);
+      }
     }
   }
 }

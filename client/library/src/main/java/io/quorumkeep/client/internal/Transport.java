@@ -8,13 +8,16 @@ public abstract sealed class Transport implements AutoCloseable
     permits GrpcTransport, HttpTransport {
   static final int MAX_RESPONSE_BYTES = 32 << 20;
 
-  /** Sends each call to the next node that is reachable. */
+  /** Each call on it must have a {@link Route#LEG}, which decides where it goes. */
   abstract Channel channel();
 
   abstract NodeConnectivity nodes();
 
   /** Tries again now to reach the nodes that were lost. */
   abstract void reconnect();
+
+  /** Whether one more call may be canceled now. Otherwise it must be left to end by itself. */
+  abstract boolean mayCancel();
 
   /** Fails all calls, and closes the connections. */
   @Override

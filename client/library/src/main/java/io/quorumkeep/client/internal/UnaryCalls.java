@@ -72,7 +72,7 @@ public final class UnaryCalls {
     return (Q) identified.build();
   }
 
-  /** Twice what the node is asked to wait, because the first attempt gets half of the time. */
+  /** Twice what the node is asked to wait, because a call hedges after half of its time. */
   private static Duration waitOf(Message request) {
     long seconds =
         request instanceof ListAuditRecordsRequest list && list.hasWait()

@@ -14,12 +14,12 @@ import java.util.concurrent.TimeUnit;
 record UnarySender<Q, A>(Channel channel, MethodDescriptor<Q, A> method, Q request)
     implements Attempt.Sender<A> {
   @Override
-  public Attempt send(int number, long timeoutNanos, Attempt.Observer<A> observer) {
+  public Attempt send(Route.Leg leg, long timeoutNanos, Attempt.Observer<A> observer) {
     ClientCall<Q, A> call =
         channel.newCall(
             method,
             CallOptions.DEFAULT
-                .withOption(SiteAwarePicker.OTHER_SITE, number % 2 == 0)
+                .withOption(Route.LEG, leg)
                 .withDeadlineAfter(timeoutNanos, TimeUnit.NANOSECONDS));
     UnaryAttempt<A> attempt = new UnaryAttempt<>(call, observer);
     ClientCalls.asyncUnaryCall(call, request, attempt);

@@ -3,6 +3,7 @@ package io.quorumkeep.client.settings;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepClientBuilder;
+import io.quorumkeep.client.internal.MemberList;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -92,7 +93,12 @@ public final class ClientSettings {
     find("TIMEOUT")
         .map(DurationText::parse)
         .ifPresent(timeout -> builder.retrieveDeadline(timeout).adminDeadline(timeout));
-    return builder;
+    return builder.discoverMembers(discoversMembers());
+  }
+
+  /** See {@link QuorumkeepClientBuilder#discoverMembers}. */
+  public boolean discoversMembers() {
+    return MemberList.parseSetting(find("DISCOVER_MEMBERS").orElse(""));
   }
 
   private Path needPath(String name) {

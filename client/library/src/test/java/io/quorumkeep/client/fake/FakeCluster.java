@@ -46,10 +46,14 @@ public final class FakeCluster implements AutoCloseable {
     return cluster;
   }
 
-  /** A client of all nodes. A test of deadlines sets {@link #SHORT_DEADLINE}. */
+  /**
+   * A client of all nodes, which sends no probes at first. A test of deadlines sets {@link
+   * #SHORT_DEADLINE}.
+   */
   public QuorumkeepClientBuilder client() {
     return QuorumkeepClient.builder()
         .nodes(addresses())
+        .discoverMembers(false)
         .identity(caller, TestPki.keyOf(caller))
         .trust(pki.authority())
         .retrieveDeadline(DEADLINE)

@@ -107,7 +107,9 @@ public final class FakeNode implements AutoCloseable {
             @Override
             public <Q, A> ServerCall.Listener<Q> interceptCall(
                 ServerCall<Q, A> call, Metadata received, ServerCallHandler<Q, A> next) {
-              headers.add(received);
+              if (!"GetNodeStatus".equals(call.getMethodDescriptor().getBareMethodName())) {
+                headers.add(received);
+              }
               return next.startCall(call, received);
             }
           });
@@ -168,7 +170,7 @@ public final class FakeNode implements AutoCloseable {
     requests.clear();
   }
 
-  /** The value of a header in each call so far; empty where it was missing. */
+  /** The value of a header in each call so far, except probes; empty where it was missing. */
   public List<String> headers(String name) {
     Metadata.Key<String> key = Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
     return headers.stream().map(each -> Objects.toString(each.get(key), "")).toList();

@@ -302,6 +302,14 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   private QuorumkeepClientBuilder builder(String name, String addresses) {
+    return defaultClient(name, addresses).discoverMembers(false);
+  }
+
+  /**
+   * A client with all defaults. Unlike the others here, it also calls the members that it
+   * discovers.
+   */
+  public QuorumkeepClientBuilder defaultClient(String name, String addresses) {
     return QuorumkeepClient.builder()
         .nodes(addresses)
         .identity(clientCertificate(name), clientKey(name))

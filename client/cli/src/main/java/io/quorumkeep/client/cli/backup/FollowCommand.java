@@ -52,7 +52,8 @@ final class FollowCommand {
     ExecutorService background =
         Executors.newCachedThreadPool(DaemonThreads.factory("backup-follow"));
     try {
-      RemoteCluster cluster = new RemoteCluster(invocation.admin(), rate, background);
+      RemoteCluster cluster =
+          new RemoteCluster(invocation.longRunningClient().admin(), rate, background);
       ObjectStore store = open(invocation.text("--to").orElseThrow());
       Semaphore wake = new Semaphore(0);
       BackupFollower follower =

@@ -66,8 +66,17 @@ public final class CommandContext implements AutoCloseable {
 
   /** The connection to the cluster, which is made when it is first needed. */
   public QuorumkeepClient client() {
+    return connect(/* isLongRunning= */ false);
+  }
+
+  /** As {@link #client}, but it follows the members. Ask for it before any other. */
+  public QuorumkeepClient longRunningClient() {
+    return connect(/* isLongRunning= */ true);
+  }
+
+  private QuorumkeepClient connect(boolean isLongRunning) {
     if (client == null) {
-      client = settings.connect();
+      client = settings.connect(isLongRunning);
     }
     return client;
   }

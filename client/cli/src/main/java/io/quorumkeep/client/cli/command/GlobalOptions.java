@@ -127,6 +127,7 @@ public final class GlobalOptions {
     Duration span = find("timeout").map(DurationFormat::parse).orElse(usual);
     TRANSPORT.setLevel(Level.SEVERE);
     return withIdentity(QuorumkeepClient.builder().nodes(nodes))
+        .discoverMembers(false)
         .trust(needFile("ca"))
         .retrieveDeadline(span)
         .adminDeadline(span);
@@ -164,9 +165,13 @@ public final class GlobalOptions {
     terminal.err().flush();
   }
 
-  /** Connects to the cluster. The caller closes the client. */
-  QuorumkeepClient connect() {
-    QuorumkeepClientBuilder builder = patient(need("nodes"));
+  /**
+   * Connects to the cluster. Only a long-running command goes beyond the given nodes. The caller
+   * closes the client.
+   */
+  QuorumkeepClient connect(boolean isLongRunning) {
+    QuorumkeepClientBuilder builder =
+        patient(need("nodes")).discoverMembers(isLongRunning && settings.discoversMembers());
     find("timeout")
         .map(span -> USUAL_ATTEMPTS + DurationFormat.parse(span).dividedBy(LEAST_PAUSE))
         .ifPresent(attempts -> builder.maxAttempts((int) Math.min(attempts, Integer.MAX_VALUE)));

@@ -25,7 +25,7 @@ public final class ConsoleCommand {
 
   private static ExitCode serve(CommandContext invocation) {
     int port = invocation.text("--port").map(ListenAddress::userPort).orElse(0);
-    var admin = invocation.admin();
+    var admin = invocation.longRunningClient().admin();
     String principal = invocation.principal();
     try (ConsoleServer server =
         invocation.usesToken()

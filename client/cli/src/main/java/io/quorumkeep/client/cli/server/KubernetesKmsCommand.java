@@ -45,7 +45,7 @@ public final class KubernetesKmsCommand {
                 .map(text -> ListenAddress.parse("--operations", text, USUAL_OPERATIONS))
                 .orElse(null));
     try (KmsProvider provider =
-        KmsProvider.start(invocation.client(), options, invocation::message)) {
+        KmsProvider.start(invocation.longRunningClient(), options, invocation::message)) {
       Runtime.getRuntime().addShutdownHook(new Thread(provider::close, "kms-end"));
       provider.watchUntilClosed();
       return ExitCode.OK;
