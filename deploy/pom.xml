@@ -41,6 +41,12 @@
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-model-admissionregistration</artifactId>
+      <version>${version.fabric8}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-apps</artifactId>
       <version>${version.fabric8}</version>
       <scope>test</scope>

@@ -173,7 +173,10 @@ class Kubelet:
         if self.processes[name].poll() is not None:
             now = json.loads(kubectl("get", "pod", name, "--output", "json", "--ignore-not-found") or "{}")
             if now and "deletionTimestamp" not in now["metadata"]:
-                raise SystemExit(f"{name} has ended by itself; see its log")
+                series, ordinal = name.rsplit("-", 1)
+                if int(ordinal) < int(kubectl("get", "statefulset", series, "--output", "jsonpath={.spec.replicas}")):
+                    raise SystemExit(f"{name} has ended by itself; see its log")
+                self.patch(name, {"conditions": [{"type": "Ready", "status": "False"}]})
             return
         container = pod["spec"]["containers"][0]
         address = self.networks[name][1]

@@ -17,6 +17,7 @@ http: {enabled: true}
 
 # For private CAs, mount a ConfigMap with extraVolumes and extraVolumeMounts, and name its file as "ca".
 config:
+  grpc: {refuseBearerTokens: true}
   audit:
     kafka:
       bootstrapServers: kafka-1.example.org:9093,kafka-2.example.org:9093,kafka-3.example.org:9093

@@ -32,6 +32,13 @@ replicas: 3
 # on scale-down. If false, an administrator manages membership with the CLI.
 followReplicas: true
 
+# What keeps a rollout or a scale-down from ending the quorum: see docs/operations/kubernetes.md.
+#   admission  two ValidatingAdmissionPolicies, which take cluster-wide rights to install
+#   helm       only a check at the start of "helm upgrade"
+#   none       nothing
+# Empty means admission, except that "helm upgrade" adds no policies to a release that has none.
+quorumGuard: ""
+
 # Non-voting members, which serve requests like other nodes and add client capacity.
 # They run in the StatefulSet FULLNAME-listener.
 listeners:
@@ -223,7 +230,7 @@ certificates:
   dnsNames: []
 
 # All other node settings, with the names and defaults in docs/reference/configuration.md.
-# Example: config.audit.kafka.bootstrapServers
+# Example: config.audit.kafka.bootstrapServers. Here, limits.maxConnectionAge defaults to 2m.
 config: {}
 
 # For Kafka SASL authentication: a Secret whose key "jaas.conf" has a KafkaClient section.

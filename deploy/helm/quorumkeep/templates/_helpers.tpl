@@ -132,3 +132,25 @@ Where Kubernetes decides, the present number stays. Without any, Kubernetes woul
   renewBefore: {{ .Values.certificates.renewBefore }}
   privateKey: {algorithm: ECDSA, size: 256, encoding: PKCS8, rotationPolicy: Always}
 {{- end }}
+
+{{/* What Helm finds of the voters' StatefulSet. Empty at an installation, and under Argo CD. */}}
+{{- define "quorumkeep.installedMembers" -}}
+{{- $found := dict -}}
+{{- if .Release.IsUpgrade -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "quorumkeep.name" .) -}}
+{{- $found = dict "replicas" .spec.replicas "ready" (dig "status" "readyReplicas" 0 .) "guard" (dig "metadata" "annotations" "quorumkeep.io/quorum-guard" "helm" .) -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $found -}}
+{{- end -}}
+
+{{/* Whoever upgrades a release that has no admission policies may lack the right to create them. */}}
+{{- define "quorumkeep.quorumGuard" -}}
+{{- $before := (include "quorumkeep.installedMembers" . | fromJson).guard | default "admission" -}}
+{{- .Values.quorumGuard | default (ternary "admission" "helm" (eq $before "admission")) -}}
+{{- end -}}
+
+{{/* A CEL expression. Takes the variable that holds a pod. */}}
+{{- define "quorumkeep.isReady" -}}
+!has({{ . }}.metadata.deletionTimestamp) && {{ . }}.status.?conditions.orValue([]).exists(c, c.type == 'Ready' && c.status == 'True')
+{{- end -}}

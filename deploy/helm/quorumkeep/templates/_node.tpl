@@ -47,7 +47,8 @@ seal:
 {{- end }}
 {{- end }}
 {{- end }}
-{{- $config := deepCopy .Values.config }}
+{{- /* Stock clients find new pods only when they reconnect. */}}
+{{- $config := merge (deepCopy (.Values.config | default dict)) (dict "limits" (dict "maxConnectionAge" "2m")) }}
 {{- with .Values.recoveryCertificates }}
 {{- $files := list }}
 {{- range $key, $text := . }}{{ $files = append $files (printf "recovery-%s.pem" $key) }}{{ end }}
@@ -86,9 +87,13 @@ seal:
 {{- include "quorumkeep.nonEmpty" $seals -}}
 {{- end -}}
 
-{{/* Changes when the files in the nodes' ConfigMap do. */}}
+{{/*
+Changes when the files in the nodes' ConfigMap do, except for the seed pods after the second. Under Argo CD, those
+follow replicas, and no pod may restart while another leaves.
+*/}}
 {{- define "quorumkeep.configHash" -}}
-{{ list (include "quorumkeep.config" .) .Values.seal.unsealKey .Values.recoveryCertificates | toJson | sha256sum | trunc 16 }}
+{{- $config := regexReplaceAll (printf "  - \\{node: %s-[2-9], .*\n" (include "quorumkeep.name" .)) (include "quorumkeep.config" .) "" -}}
+{{ list $config .Values.seal.unsealKey .Values.recoveryCertificates | toJson | sha256sum | trunc 16 }}
 {{- end -}}
 
 {{/* The environment of a node, after QUORUMKEEP_NODE. */}}
@@ -179,7 +184,7 @@ seal:
       {{- $pod := printf "%s-%d" $node.series.name $i }}
       - secret:
           name: {{ $node.series.name }}-peer-{{ $i }}
-          {{- if ge $i (int $node.series.first) }}
+          {{- if ge $i (min 2 $node.series.first | int) }}
           optional: true
           {{- end }}
           items:

@@ -97,7 +97,7 @@ name no as false, and 0042 as 34. The name of a key is permanent.
 {{- end -}}
 
 {{/*
-Warnings about values that have no effect, but cannot be refused: existing releases may set them, and a parent chart
+Warnings about values that have no effect or are risky, but cannot be refused: existing releases may set them, and a parent chart
 shares its globals. Each row is (path, values, defaults, isMet, requirement).
 */}}
 {{- define "quorumkeep.unusedValues" -}}
@@ -128,6 +128,14 @@ shares its globals. Each row is (path, values, defaults, isMet, requirement).
 {{- if and (not (index $row 3)) (ne (toJson $default) (index $row 1 | default dict | dig $key $default | toJson)) -}}
 {{- $warnings = append $warnings (printf "%s.%s has no effect without %s." (first $row) $key (last $row)) -}}
 {{- end -}}
+{{- end -}}
+{{- end -}}
+{{- $units := dict "" 1 "k" 1e3 "M" 1e6 "G" 1e9 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 -}}
+{{- range $path, $resources := dict "resources" $v.resources "listeners.resources" $v.listeners.resources -}}
+{{- $limit := (($resources).limits).memory | default "" | toString -}}
+{{- $bytes := mulf (regexFind "^[0-9.e+]+" $limit) (get $units (regexFind "[A-Za-z]*$" $limit)) -}}
+{{- if and (gt $bytes 0.0) (lt $bytes (mulf 1408 $units.Mi)) (not ($v.config).store) -}}
+{{- $warnings = append $warnings (printf "%s.limits.memory is below 1408Mi, which a node needs with its default caches." $path) -}}
 {{- end -}}
 {{- end -}}
 {{- range omit ($v.global | default dict) "imageRegistry" "imagePullSecrets" | keys | sortAlpha -}}

@@ -18,10 +18,12 @@ spec:
   issuerRef: {{ toJson $client }}
   usages: [digital signature, server auth]
   dnsNames:
-    - {{ $name }}
-    - {{ $name }}.{{ .Release.Namespace }}
-    - {{ $name }}.{{ .Release.Namespace }}.svc
-    - {{ $name }}.{{ .Release.Namespace }}.svc.{{ $clusterDomain }}
+    {{- range list $name (print $name "-clients") }}
+    - {{ . }}
+    - {{ . }}.{{ $.Release.Namespace }}
+    - {{ . }}.{{ $.Release.Namespace }}.svc
+    - {{ . }}.{{ $.Release.Namespace }}.svc.{{ $clusterDomain }}
+    {{- end }}
     - "*.{{ $domain }}"
     - "*.{{ $domain }}.{{ $clusterDomain }}"
     # For "kubectl port-forward".

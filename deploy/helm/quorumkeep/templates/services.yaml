@@ -20,7 +20,19 @@ spec:
     - {name: kmip, port: 5696, targetPort: kmip}
     {{- end }}
 ---
-# For clients: routes to any ready node.
+# For gRPC clients, which balance by themselves: resolves to all ready nodes.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $name }}-clients
+  {{- include "quorumkeep.metadata" (dict "chart" $) }}
+spec:
+  clusterIP: None
+  selector: {{- include "quorumkeep.selector" . | nindent 4 }}
+  ports:
+    - {name: client, port: 7443, targetPort: client}
+---
+# For other clients: routes to any ready node.
 apiVersion: v1
 kind: Service
 metadata:

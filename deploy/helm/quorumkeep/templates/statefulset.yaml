@@ -3,6 +3,10 @@
 {{- $name := include "quorumkeep.name" . }}
 {{- /* A node reads its configuration when it starts. */}}
 {{- $annotations := dict "kubectl.kubernetes.io/default-container" "quorumkeep" "quorumkeep.io/config" (include "quorumkeep.configHash" .) }}
+{{- /* The nodes terminate TLS and need the caller's address, so a mesh's sidecar must not proxy their ports. */}}
+{{- range list "traffic.sidecar.istio.io/excludeInboundPorts" "config.linkerd.io/skip-inbound-ports" }}{{ $_ := set $annotations . "5696,7443,7444,7445,7446" }}{{ end }}
+{{- range list "traffic.sidecar.istio.io/excludeOutboundPorts" "config.linkerd.io/skip-outbound-ports" }}{{ $_ := set $annotations . "7444" }}{{ end }}
+{{- $guard := dict "quorumkeep.io/quorum-guard" (include "quorumkeep.quorumGuard" .) }}
 {{- range $series := include "quorumkeep.series" . | fromJsonArray }}
 {{- with $chart }}
 {{- $labels := include "quorumkeep.selector" . | fromYaml | merge (dict "app.kubernetes.io/component" $series.component) }}
@@ -12,7 +16,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $series.name }}
-  {{- include "quorumkeep.metadata" (dict "chart" $ "labels" $labels) }}
+  {{- include "quorumkeep.metadata" (dict "chart" $ "labels" $labels "annotations" (ternary $guard dict (eq $series.component "member"))) }}
 spec:
   {{- if ge (int $series.replicas) 0 }}
   replicas: {{ $series.replicas }}
@@ -20,7 +24,8 @@ spec:
   serviceName: {{ $name }}-nodes
   # All nodes start together, because after a full outage none is ready without the others.
   podManagementPolicy: Parallel
-  updateStrategy: {type: RollingUpdate}
+  # With a partition, a pod that is deleted for a repair returns with the new revision.
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
   minReadySeconds: 10
   {{- if eq $series.component "listener" }}
   # A listener holds no unique data, and a removed node's volume cannot be reused.
@@ -44,7 +49,7 @@ spec:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
           {{- if and (eq .Values.spread.hosts "DoNotSchedule") (eq $series.component "member") }}
-          minDomains: {{ $series.first }}
+          minDomains: {{ ternary 1 .Values.firstMembers (eq (int $series.first) 1) }}
           {{- end }}
           whenUnsatisfiable: {{ .Values.spread.hosts }}
           labelSelector: {matchLabels: {{ $labels | toJson }}}

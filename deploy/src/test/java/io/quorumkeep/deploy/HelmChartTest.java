@@ -388,4 +388,27 @@ class HelmChartTest {
     assertThatThrownBy(() -> HelmChart.render("smallest", NEWEST, Map.of(key, value)))
         .hasMessageContaining(message);
   }
+
+  /** Argo CD renders as this test does, without knowing what is installed. */
+  @Test
+  void givenOnlyOtherReplicas_whenRendered_thenNoPodRestarts() {
+    assertThat(
+            Stream.of(2, 3, 5)
+                .map(
+                    replicas ->
+                        HelmChart.render("production", "1.33.0", Map.of("replicas", replicas))
+                            .named(StatefulSet.class, "quorumkeep")
+                            .getSpec()
+                            .getTemplate())
+                .distinct())
+        .hasSize(1);
+  }
+
+  @Test
+  void givenTooLittleMemory_whenRendered_thenTheChartWarns() {
+    assertThat(HelmChart.text("smallest", Map.of("resources.limits.memory", "512Mi")))
+        .contains("resources.limits.memory is below 1408Mi");
+    assertThat(HelmChart.text("smallest", Map.of("resources.limits.memory", "1.5Gi")))
+        .doesNotContain("WARNING");
+  }
 }
