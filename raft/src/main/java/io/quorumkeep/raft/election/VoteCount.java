@@ -2,6 +2,8 @@
 package io.quorumkeep.raft.election;
 
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.config.ElectionTimeouts;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +21,7 @@ public final class VoteCount {
   private final Set<PeerId> granted = new HashSet<>();
   private final Map<PeerId, String> refusals = new HashMap<>();
   private long highestTerm;
+  private boolean isSplit;
 
   VoteCount(VoteRequest request, Voters voters) {
     this.request = request;
@@ -54,6 +57,7 @@ public final class VoteCount {
     } else if (response.last().isNewerThan(request.last())) {
       refuse(voter, "has a newer log");
     } else {
+      isSplit = !request.preVote();
       refuse(voter, "follows a leader or another candidate");
     }
   }
@@ -76,6 +80,17 @@ public final class VoteCount {
   /** Whether to stop waiting. A candidate without a quorum still collects the reasons. */
   public boolean isOver() {
     return isWon() || isSuperseded() || missing().allMatch(refusals::containsKey);
+  }
+
+  /**
+   * How long this round waits for silent voters. After a split vote that time is random (section
+   * 3.4), or the candidates would try again together, and split the vote again.
+   *
+   * @param random from 0 to 1, drawn once for the round
+   */
+  public Duration timeout(ElectionTimeouts timeouts, double random) {
+    Duration spread = timeouts.max().minus(timeouts.min().dividedBy(2));
+    return timeouts.max().minusNanos(isSplit ? (long) (random * spread.toNanos()) : 0);
   }
 
   /** Why each missing vote is missing. */

@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -242,8 +243,11 @@ final class Candidate implements AutoCloseable {
       for (PeerId voter : round.others()) {
         pending.add(calls.submit(() -> responses.add(call(round, voter))));
       }
-      long deadline = System.nanoTime() + timeouts.max().toNanos();
-      while (!round.isOver() && isRunning(round) && deadline - System.nanoTime() > 0) {
+      long start = System.nanoTime();
+      double random = ThreadLocalRandom.current().nextDouble();
+      while (!round.isOver()
+          && isRunning(round)
+          && System.nanoTime() - start < round.timeout(timeouts, random).toNanos()) {
         Runnable response = responses.poll(POLL.toNanos(), TimeUnit.NANOSECONDS);
         if (response != null) {
           response.run();
