@@ -53,6 +53,21 @@ class FailoverTest {
     cluster.close();
   }
 
+  @Test
+  @Tag("slow")
+  void givenFrozenNode_whenTheOnlyCallerHasALongDeadline_thenItDoesNotWaitForHalfOfIt() {
+    try (QuorumkeepClient client = cluster.client().build()) {
+      cluster.connectToAll(client);
+      cluster.node(0).hang("RetrieveKey").hang("GetNodeStatus");
+
+      for (int i = 0; i < 6; i++) {
+        assertThat(client.retrieveAsync(CARD)).succeedsWithin(FakeCluster.PATIENCE);
+      }
+
+      assertThat(cluster.node(0).requests(RetrieveKeyRequest.class)).hasSize(1);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Tag("slow")

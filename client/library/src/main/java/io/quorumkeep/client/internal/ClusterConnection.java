@@ -206,6 +206,10 @@ public final class ClusterConnection implements AutoCloseable {
     transport.close();
   }
 
+  void probe() {
+    transport.probe();
+  }
+
   boolean mayReset() {
     return transport.mayCancel();
   }

@@ -27,6 +27,7 @@ public final class GrpcTransport extends Transport {
   private final ResetBudget resets = new ResetBudget();
   private final NetworkThreads threads;
   private final ManagedChannel channel;
+  private volatile NodeProbe.Listener balancer = () -> {};
 
   /**
    * Takes ownership of the credentials.
@@ -72,6 +73,17 @@ public final class GrpcTransport extends Transport {
 
   NodeSelector selector() {
     return selector;
+  }
+
+  /** The channel makes a new balancer whenever it wakes from being idle. */
+  void setBalancer(NodeProbe.Listener current) {
+    balancer = current;
+  }
+
+  @Override
+  void probe() {
+    selector.enableProbes();
+    NodeProbe.startDue(selector, channel, balancer);
   }
 
   @Override

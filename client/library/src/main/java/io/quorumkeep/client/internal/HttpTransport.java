@@ -101,6 +101,12 @@ public final class HttpTransport extends Transport {
   void reconnect() {}
 
   @Override
+  void probe() {
+    selector.enableProbes();
+    NodeProbe.startDue(selector, channel, this::updateAddresses);
+  }
+
+  @Override
   boolean mayCancel() {
     return true;
   }

@@ -48,7 +48,8 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
 
   @Override
   public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
-    transport = resolved.getAttributes().get(TRANSPORT);
+    transport = Objects.requireNonNull(resolved.getAttributes().get(TRANSPORT));
+    transport.setBalancer(this);
     Map<InetSocketAddress, Connection> old = new HashMap<>(connections);
     connections.clear();
     for (EquivalentAddressGroup group : resolved.getAddresses()) {

@@ -67,6 +67,10 @@ final class NodeSelector {
     nextTurns.keySet().retainAll(nodes.values());
   }
 
+  synchronized void enableProbes() {
+    callsUntilProbing = 0;
+  }
+
   /** The nodes to ask for their status now. Each must be followed by {@link #probed}. */
   synchronized List<NodeState> dueForProbe(long now) {
     return callsUntilProbing > 0

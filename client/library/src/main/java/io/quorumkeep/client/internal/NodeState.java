@@ -55,6 +55,10 @@ final class NodeState {
     return status != null && status.getProblemsCount() == 0;
   }
 
+  synchronized boolean hasMissedProbe() {
+    return hasMissedProbe;
+  }
+
   synchronized boolean isSilent(long now) {
     return hasMissedProbe || (isProbing && now - probedNanos >= OVERDUE_NANOS);
   }

@@ -17,13 +17,16 @@ import org.jspecify.annotations.Nullable;
  * Retries one request until a node responds or rejects it, or the deadline passes. All attempts
  * have the same request id, and each avoids the nodes of the earlier ones.
  *
- * <p>If an attempt has no response after half of the time that is left, a second one starts beside
- * it (hedging), and the first response counts. The client cannot tell a node that hangs from one
- * that waits for an election, so it gives up on neither. A call hedges only once.
+ * <p>If an attempt has no response after half of the time that is left, or its node fails a probe,
+ * a second one starts beside it (hedging), and the first response counts. The client cannot tell a
+ * node that hangs from one that waits for an election, so it gives up on neither. A call hedges
+ * only once.
  */
 final class RetryingCall<A> {
   /** What fails inside of a node may work at another, but hardly gets better with time. */
   private static final int MAX_INTERNAL_ERRORS = 16;
+
+  private static final long WATCH_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final ClusterConnection connection;
   private final Attempt.Sender<A> sender;
@@ -97,14 +100,27 @@ final class RetryingCall<A> {
     running.add(next);
     attempts++;
     if (!isHedged && connection.allowsAttempt(attempts, route)) {
-      next.hedge = connection.schedule(() -> hedge(next), remaining / 2);
+      watch(next, System.nanoTime() + remaining / 2);
     }
     return next;
   }
 
-  private void hedge(Running overdue) {
+  private void watch(Running attempt, long hedgeNanos) {
+    attempt.hedge =
+        connection.schedule(
+            () -> hedgeIfDue(attempt, hedgeNanos),
+            Math.min(WATCH_NANOS, hedgeNanos - System.nanoTime()));
+  }
+
+  private void hedgeIfDue(Running overdue, long hedgeNanos) {
+    // All callers may be waiting, so no other call starts the probes.
+    connection.probe();
     synchronized (this) {
-      if (!running.contains(overdue)) {
+      if (result.isDone() || !running.contains(overdue)) {
+        return;
+      }
+      if (hedgeNanos - System.nanoTime() > 0 && !overdue.leg.isAtLostNode()) {
+        watch(overdue, hedgeNanos);
         return;
       }
       isHedged = true;

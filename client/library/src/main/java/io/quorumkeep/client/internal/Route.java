@@ -123,6 +123,12 @@ final class Route {
       }
     }
 
+    /** Whether its node has failed a probe, and there is another to try. */
+    boolean isAtLostNode() {
+      NodeState at = node;
+      return hasAlternative && at != null && at.hasMissedProbe();
+    }
+
     void answered() {
       isAnswered = true;
       isRunning = false;

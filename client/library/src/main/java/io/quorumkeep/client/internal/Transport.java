@@ -19,6 +19,9 @@ public abstract sealed class Transport implements AutoCloseable
   /** Whether one more call may be canceled now. Otherwise it must be left to end by itself. */
   abstract boolean mayCancel();
 
+  /** A response is overdue, so this starts the probes that are due. */
+  abstract void probe();
+
   /** Fails all calls, and closes the connections. */
   @Override
   public abstract void close();
