@@ -200,6 +200,25 @@ class FailoverTest {
     }
   }
 
+  @Test
+  @Tag("slow")
+  void givenOneAddress_whenItsNodeFreezes_thenTheClientConnectsAgain() {
+    advertise(0, 1, 2);
+    try (QuorumkeepClient client = discoveringClient()) {
+      awaitCallsAt(client, 0, 1, 2);
+
+      cluster.node(0).hang("GetNodeStatus");
+
+      await()
+          .atMost(FakeCluster.PATIENCE)
+          .until(
+              () -> {
+                client.retrieve(CARD).close();
+                return cluster.node(0).connections() > 1;
+              });
+    }
+  }
+
   private QuorumkeepClient discoveringClient() {
     return cluster
         .client()

@@ -50,6 +50,7 @@ import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
+import io.quorumkeep.it.chaos.DelayProxy;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.CreateTokenRequest;
 import io.quorumkeep.v1.CredentialServiceGrpc;
@@ -78,7 +79,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.crypto.KeyAgreement;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -153,6 +156,30 @@ class ClientIT {
                 .addAllUsages(List.of(usages))
                 .setExportable(id.equals("card"))
                 .build());
+  }
+
+  @Test
+  void givenTokenClient_whenOneAddressHangs_thenItDoesNotTakeAllThreads() throws Exception {
+    String token = newToken();
+    try (DelayProxy proxy = new DelayProxy(URI.create(node.url()).getPort(), Duration.ZERO);
+        QuorumkeepClient client =
+            overHttp()
+                .nodes("127.0.0.1:" + proxy.port() + "," + httpAddress())
+                .token(() -> token)
+                .coalesceCalls(false)
+                .maxAttempts(1)
+                .build()) {
+      IntStream.range(0, 10).forEach(call -> client.encrypt("pay/card", TEXT, OTHER));
+      proxy.setRoundTrip(Duration.ofHours(1));
+      AtomicInteger served = new AtomicInteger();
+
+      for (int i = 0; i < 100; i++) {
+        var unused =
+            client.async().encrypt("pay/card", TEXT, OTHER).thenRun(served::incrementAndGet);
+      }
+
+      await().until(() -> served.get() > 100 - 32);
+    }
   }
 
   private static String newToken() {

@@ -129,7 +129,7 @@ public final class HttpTransport extends Transport {
             .toList();
     Set<InetSocketAddress> all = new LinkedHashSet<>(given);
     members
-        .discovered()
+        .discoveredInGivenDomains()
         .forEach(
             node ->
                 all.add(InetSocketAddress.createUnresolved(node.host(), given.get(0).getPort())));

@@ -4,6 +4,8 @@ package io.quorumkeep.client.internal;
 import io.quorumkeep.v1.GetNodeStatusResponse;
 import io.quorumkeep.v1.MemberContact;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +20,9 @@ import org.slf4j.LoggerFactory;
 public final class MemberList {
   private static final Logger LOG = LoggerFactory.getLogger(MemberList.class);
   private static final int MAX_DISCOVERED = 64;
+
+  /** All after the first label of a host name, if that is more than a top-level domain. */
+  private static final Pattern DOMAIN = Pattern.compile("[^.]+(\\..+\\.[a-zA-Z][^.]*)");
 
   private final List<NodeAddress> given;
   private final boolean discovers;
@@ -52,6 +57,22 @@ public final class MemberList {
   /** The gRPC addresses of all members, as far as they are known. */
   synchronized List<NodeAddress> discovered() {
     return discovered;
+  }
+
+  /**
+   * Those that may be sent a token, which even a probe needs. Other names may mean another cluster
+   * here.
+   */
+  List<NodeAddress> discoveredInGivenDomains() {
+    List<String> domains =
+        given.stream()
+            .map(node -> DOMAIN.matcher(node.host()))
+            .filter(Matcher::matches)
+            .map(host -> host.group(1))
+            .toList();
+    return discovered().stream()
+        .filter(node -> domains.stream().anyMatch(node.host()::endsWith))
+        .toList();
   }
 
   /** Whether calls may go to the discovered address that reported this. */

@@ -95,15 +95,15 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
     helper.getSynchronizationContext().execute(helper::refreshNameResolution);
   }
 
-  /** The only connection may go through a load balancer, which has other nodes for a new one. */
+  /** The only given address may be a load balancer, which has other nodes for a new connection. */
   @Override
-  public void timedOut() {
+  public void timedOut(NodeState node) {
     helper
         .getSynchronizationContext()
         .execute(
             () -> {
-              List<InetSocketAddress> ready = addresses(each -> each.isReady);
-              if (ready.size() == 1) {
+              List<InetSocketAddress> ready = addresses(each -> each.isReady && each.isGiven());
+              if (ready.equals(List.of(node.address()))) {
                 Connection silent = Objects.requireNonNull(connections.get(ready.get(0)));
                 connections.put(ready.get(0), connect(silent.subchannel.getAddresses()));
                 publish();

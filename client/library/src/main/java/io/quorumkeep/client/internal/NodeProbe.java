@@ -29,7 +29,7 @@ final class NodeProbe implements StreamObserver<GetNodeStatusResponse> {
   interface Listener {
     void membersChanged();
 
-    default void timedOut() {}
+    default void timedOut(NodeState node) {}
   }
 
   private NodeProbe(NodeSelector selector, NodeState node, Listener listener) {
@@ -65,7 +65,7 @@ final class NodeProbe implements StreamObserver<GetNodeStatusResponse> {
         code == Status.Code.UNIMPLEMENTED ? GetNodeStatusResponse.getDefaultInstance() : null;
     onCompleted();
     if (code == Status.Code.DEADLINE_EXCEEDED) {
-      listener.timedOut();
+      listener.timedOut(node);
     }
   }
 

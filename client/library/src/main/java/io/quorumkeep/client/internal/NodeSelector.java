@@ -110,6 +110,7 @@ final class NodeSelector {
     candidates = narrow(candidates, node -> !node.isSilent(now));
     candidates = narrow(candidates, NodeState::isReady);
     candidates = narrow(candidates, hasRoom);
+
     candidates = narrow(candidates, node -> !node.hasFailedLately(now));
     if (prefersSite(usable, now)) {
       // Every second attempt avoids the site, because all of it may be cut off.

@@ -2,6 +2,7 @@
 package io.quorumkeep.client.fake;
 
 import com.google.protobuf.Message;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
@@ -45,6 +46,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -84,6 +86,7 @@ public final class FakeNode implements AutoCloseable {
   private final Queue<Message> requests = new ConcurrentLinkedQueue<>();
   private final Queue<Metadata> headers = new ConcurrentLinkedQueue<>();
   private final CountDownLatch cancelled = new CountDownLatch(1);
+  private final Set<String> sources = ConcurrentHashMap.newKeySet();
   private final Server server;
   private final int port;
 
@@ -110,6 +113,8 @@ public final class FakeNode implements AutoCloseable {
               if (!"GetNodeStatus".equals(call.getMethodDescriptor().getBareMethodName())) {
                 headers.add(received);
               }
+              sources.add(
+                  String.valueOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
               return next.startCall(call, received);
             }
           });
@@ -179,6 +184,11 @@ public final class FakeNode implements AutoCloseable {
   /** Waits until a caller has cancelled a call; false if none does. */
   public boolean awaitCancellation() throws InterruptedException {
     return cancelled.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** How many connections have carried a call. */
+  public int connections() {
+    return sources.size();
   }
 
   /** Where it listens. */

@@ -15,12 +15,15 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each node is a letter. */
@@ -169,7 +172,7 @@ class NodeSelectorTest {
   void givenLoadBalancer_whenItsNodeIsAlsoReachedDirectly_thenThatNodeGetsOneShare() {
     start("l", "lab", "");
     report(status("a"), status("b"));
-    selector.probed(probing.get("l"), status("a").build(), now);
+    selector.probed(Objects.requireNonNull(probing.get("l")), status("a").build(), now);
 
     assertThat(calls(4)).containsExactlyInAnyOrder("a", "a", "b", "b");
   }
@@ -177,16 +180,31 @@ class NodeSelectorTest {
   @Test
   void givenPreference_whenOnlyOtherNodesAreReady_thenItYields() {
     report(status("a").setOffloaded(true), status("b"));
-    Supplier<String> batch =
-        () ->
-            selector
-                .pick(new Route().next(), node -> true, node -> !node.status().getOffloaded(), now)
-                .address()
-                .getHostString();
+    Supplier<String> batch = () -> pick(new Route().next(), node -> !node.status().getOffloaded());
 
     assertThat(Stream.generate(batch).limit(9)).containsOnly("b");
-    selector.probed(probing.get("b"), null, now);
+    selector.probed(Objects.requireNonNull(probing.get("b")), null, now);
     assertThat(batch.get()).isEqualTo("a");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "quorumkeep.keys.svc, a.quorumkeep-nodes.keys.svc, 1",
+    "keys.example.org, a.quorumkeep-nodes.keys.svc, 0",
+    "keys.example.org, a.badexample.org, 0",
+    "example.org, other.org, 0",
+    "localhost, a.example.org, 0",
+    "192.0.2.1, 10.0.2.1, 0"
+  })
+  void givenToken_whenAMemberIsInAnotherDomain_thenItIsNotProbed(
+      String given, String advertised, int probed) {
+    MemberList members = new MemberList(List.of(new NodeAddress(given, 1)), /* discovers= */ true);
+
+    members.learn(
+        status("a").addMembers(MemberContact.newBuilder().setClientAddress(advertised)).build(),
+        /* isGiven= */ true);
+
+    assertThat(members.discoveredInGivenDomains()).hasSize(probed);
   }
 
   private void start(String given, String connected, String site) {
@@ -210,7 +228,7 @@ class NodeSelectorTest {
   private void report(GetNodeStatusResponse.Builder... statuses) {
     due();
     for (GetNodeStatusResponse.Builder status : statuses) {
-      selector.probed(probing.get(status.getNode()), status.build(), now);
+      selector.probed(Objects.requireNonNull(probing.get(status.getNode())), status.build(), now);
     }
   }
 
@@ -225,7 +243,13 @@ class NodeSelectorTest {
   }
 
   private String pick(Route.Leg leg) {
-    return selector.pick(leg, node -> true, node -> true, now).address().getHostString();
+    return pick(leg, node -> true);
+  }
+
+  private String pick(Route.Leg leg, Predicate<NodeState> preferred) {
+    return Objects.requireNonNull(selector.pick(leg, node -> true, preferred, now))
+        .address()
+        .getHostString();
   }
 
   /** Where so many successful calls go. */
