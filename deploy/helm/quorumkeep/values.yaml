@@ -33,8 +33,9 @@ replicas: 3
 followReplicas: true
 
 # What keeps a rollout or a scale-down from ending the quorum: see docs/operations/kubernetes.md.
-#   admission  two ValidatingAdmissionPolicies, which take cluster-wide rights to install
+#   admission  ValidatingAdmissionPolicies, which take cluster-wide rights to install
 #   helm       only a check at the start of "helm upgrade"
+#   manual     a pod restarts only when you delete it
 #   none       nothing
 # Empty means admission, except that "helm upgrade" adds no policies to a release that has none.
 quorumGuard: ""

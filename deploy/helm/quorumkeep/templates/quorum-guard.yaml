@@ -12,7 +12,7 @@ down. With these policies, the API server refuses such a deletion until the othe
 {{- /* Helm applies the policies after the StatefulSet, so they do not cover the upgrade that adds them. */}}
 {{- if and $old $replicas (ne $guard "none") }}
 {{- if le (mul 2 $replicas) (int $old.replicas) }}{{ fail $tooMany }}{{ end }}
-{{- if not (and (eq $guard "admission") (eq $old.guard "admission")) }}
+{{- if not (or (eq $guard "manual") (and (eq $guard "admission") (eq $old.guard "admission"))) }}
 {{- range $i := until (min $replicas $old.replicas | int) }}
 {{- $pod := printf "%s-%d" $name $i }}
 {{- $isReady := false }}
@@ -20,7 +20,7 @@ down. With these policies, the API server refuses such a deletion until the othe
 {{- $isReady = or $isReady (and (eq .type "Ready") (eq .status "True")) }}
 {{- end }}
 {{- if and $old.ready (not $isReady) }}
-{{- fail (printf "%s is not ready, so restarting another pod could end the quorum. Repair it first. %s" $pod $override) }}
+{{- fail (printf "%s is not ready, so restarting another pod could end the quorum. To repair it with new values, set quorumGuard=manual, and then delete it" $pod) }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -31,14 +31,15 @@ down. With these policies, the API server refuses such a deletion until the othe
 {{- $metadata := include "quorumkeep.metadata" (dict "chart" $ "annotations" (dict "argocd.argoproj.io/sync-wave" "-1")) }}
 {{- $members := dict "matchLabels" (include "quorumkeep.selector" . | fromYaml | merge (dict "app.kubernetes.io/component" "member")) | toJson }}
 {{- $namespace := dict "matchLabels" (dict "kubernetes.io/metadata.name" .Release.Namespace) | toJson }}
+{{- /* One policy reads each pod, and so notices a failure first. The other also notices a pod that is being recreated. */}}
+{{- range $kind, $version := dict "Pod" "v1" "StatefulSet" "apps/v1" }}
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
-  name: {{ $prefix }}.rollout
+  name: {{ $prefix }}.{{ lower $kind }}
   {{- $metadata }}
 spec:
-  # The policy is evaluated once for each member's pod.
-  paramKind: {apiVersion: v1, kind: Pod}
+  paramKind: {apiVersion: {{ $version }}, kind: {{ $kind }}}
   matchConstraints:
     namespaceSelector: {{ $namespace }}
     objectSelector: {{ $members }}
@@ -52,21 +53,33 @@ spec:
         !(has(request.options.propagationPolicy) || has(request.options.preconditions))
     - name: of-a-ready-pod
       expression: {{ include "quorumkeep.isReady" "oldObject" | quote }}
+  {{- if eq $kind "StatefulSet" }}
+    # An API server may stop updating its copies of this kind once the last policy that reads them was deleted.
+    - name: current
+      expression: >-
+        oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.uid == params.metadata.uid) && params.spec.replicas > 0 &&
+        params.metadata.?annotations[?'quorumkeep.io/quorum-guard'].orValue('') == 'admission'
+  validations:
+    - expression: "[params.spec.replicas, params.status.replicas].all(count, params.status.?readyReplicas.orValue(0) >= count)"
+      message: "another pod is not ready, so the quorum may need this pod. {{ $override }}"
+  {{- else }}
   validations:
     - expression: {{ include "quorumkeep.isReady" "params" | quote }}
       messageExpression: >-
         params.metadata.name + ' is not ready, so the quorum may need this pod. {{ $override }}'
+  {{- end }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
-  name: {{ $prefix }}.rollout
+  name: {{ $prefix }}.{{ lower $kind }}
   {{- $metadata }}
 spec:
-  policyName: {{ $prefix }}.rollout
+  policyName: {{ $prefix }}.{{ lower $kind }}
   validationActions: [Deny]
-  paramRef: {namespace: {{ .Release.Namespace | quote }}, selector: {{ $members }}, parameterNotFoundAction: Allow}
+  paramRef: {namespace: {{ $.Release.Namespace | quote }}, selector: {{ $members }}, parameterNotFoundAction: Allow}
 ---
+{{- end }}
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -24,8 +24,12 @@ spec:
   serviceName: {{ $name }}-nodes
   # All nodes start together, because after a full outage none is ready without the others.
   podManagementPolicy: Parallel
+  {{- if eq (include "quorumkeep.quorumGuard" .) "manual" }}
+  updateStrategy: {type: OnDelete}
+  {{- else }}
   # With a partition, a pod that is deleted for a repair returns with the new revision.
   updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
+  {{- end }}
   minReadySeconds: 10
   {{- if eq $series.component "listener" }}
   # A listener holds no unique data, and a removed node's volume cannot be reused.

@@ -13,6 +13,12 @@ rollout() {
   step eventually has_ready 2
   step refused "quorumkeep-0 is not ready" upgrade --set logLevel=DEBUG
   step refused "quorumkeep-0 is not ready" upgrade --set logLevel=DEBUG,quorumGuard=admission
+  step upgrade --set logLevel=WARN,quorumGuard=manual
+  step kubectl delete pod quorumkeep-0
+  step eventually has_level 0 WARN
+  step has_level 2 INFO
+  step upgrade --set logLevel=INFO
+  step kubectl delete pod quorumkeep-0
   step report True 0
   step refused "half or more" upgrade --set replicas=1
   step upgrade --set quorumGuard=admission
@@ -23,10 +29,12 @@ rollout() {
   step eventually has_level 2 DEBUG
   step report False 0
   step report True 2
-  step eventually waits_for 0
+  step eventually waits_to_delete 1
+  for _ in $(seq 20); do
+    eventually kubectl delete pod quorumkeep-0
+    eventually has_level 0 DEBUG
+  done
   step has_level 1 INFO
-  step kubectl delete pod quorumkeep-0
-  step eventually has_level 0 DEBUG
   step report True 0
   step eventually has_level 1 DEBUG
   step report True 1
@@ -44,7 +52,7 @@ rollout() {
   step refused "half or more" synchronize --set replicas=2
   step refused "in a step of its own" synchronize --set replicas=3,logLevel=WARN
   step synchronize --set replicas=3
-  step eventually waits_for 1
+  step eventually waits_to_delete 4
   step has_ready 4
   step report True 1
   step kubectl wait --for delete pod/quorumkeep-3 pod/quorumkeep-4 --timeout 120s
@@ -69,6 +77,6 @@ has_level() { # ORDINAL LEVEL
   [ "$(kubectl get pod "quorumkeep-$1" -o 'jsonpath={..env[?(@.name=="QUORUMKEEP_LOG_LEVEL")].value}')" = "$2" ]
 }
 
-waits_for() { [[ $(kubectl describe statefulset quorumkeep) = *"quorumkeep-$1 is not ready"* ]]; }
+waits_to_delete() { [[ $(kubectl describe statefulset quorumkeep) = *"delete Pod quorumkeep-$1 in StatefulSet quorumkeep failed"*"is not ready"* ]]; }
 
 scaling_is_guarded() { [[ $(kubectl scale statefulset/quorumkeep --replicas 1 --dry-run=server 2>&1) = *"half or more"* ]]; }
