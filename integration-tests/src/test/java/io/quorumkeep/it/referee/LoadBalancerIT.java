@@ -51,7 +51,7 @@ class LoadBalancerIT {
   private static NodeProcess node;
   private static ThirdPartyClients user;
   private static QuorumkeepClient admin;
-  private static String proxied;
+  private static String proxied = "";
 
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
@@ -137,12 +137,13 @@ class LoadBalancerIT {
 
   @Test
   void givenKmipClient_whenItPassesTheProxy_thenTheRecordHasItsAddress() {
+    user.sh("quorumkeep kmip enroll pykmip --product pykmip >pykmip.conf");
     user.python(
         """
         from os import environ as env
         from kmip.pie.client import ProxyKmipClient, enums
         host, port = env["KMIP"].split(":")
-        with ProxyKmipClient(host, int(port), env["CERT"], env["KEY"], env["CA"]) as client:
+        with ProxyKmipClient(host, int(port), config_file="pykmip.conf") as client:
             client.create(enums.CryptographicAlgorithm.AES, 256)
         """);
 
@@ -193,6 +194,13 @@ class LoadBalancerIT {
                 "set -a; source ~/.config/quorumkeep/client.env\n"
                     + new DocCodeBlocks("guides/other-languages.md").sh("grpcurl")))
         .contains("quorumkeep.v1.KeyService", "\"SERVING\"");
+  }
+
+  @Test
+  void givenError_whenGrpcurlPrintsIt_thenItHasItsReason() {
+    assertThat(user.sh("! " + GRPCURL + CARD.replace("card", "none") + "$GRPC" + ENCRYPT + " 2>&1"))
+        .contains("KEY_NOT_FOUND")
+        .doesNotContain("@error");
   }
 
   private static AuditRecord last(String operation) {

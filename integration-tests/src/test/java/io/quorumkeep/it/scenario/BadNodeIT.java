@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,11 +65,14 @@ class BadNodeIT {
   /** In front of each node's gRPC port, and of its HTTP port. */
   private final Map<NodeProcess, List<DelayProxy>> proxies = new LinkedHashMap<>();
 
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory;
+
   private LocalCluster cluster;
   private QuorumkeepClient admin;
 
   @BeforeEach
-  void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+  void start() throws IOException {
     cluster = LocalCluster.create(directory, ClusterOptions.threeNodes()).openHttp();
     for (NodeProcess node : cluster.nodes()) {
       network.attach(node);
@@ -169,8 +173,9 @@ class BadNodeIT {
         };
       }
       case SILENT -> {
-        proxies.get(node).forEach(proxy -> proxy.setRoundTrip(SILENCE.multipliedBy(2)));
-        yield () -> proxies.get(node).forEach(proxy -> proxy.setRoundTrip(Duration.ZERO));
+        List<DelayProxy> own = Objects.requireNonNull(proxies.get(node));
+        own.forEach(proxy -> proxy.setRoundTrip(SILENCE.multipliedBy(2)));
+        yield () -> own.forEach(proxy -> proxy.setRoundTrip(Duration.ZERO));
       }
       case KILLED -> {
         node.kill();

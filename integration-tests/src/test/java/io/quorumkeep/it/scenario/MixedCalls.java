@@ -88,9 +88,7 @@ final class MixedCalls implements AutoCloseable {
                     .get(each)
                     .handle(
                         (done, failure) ->
-                            failure == null
-                                ? ""
-                                : "call " + each + ": " + failure.getCause().getMessage())
+                            failure == null ? "" : "call " + each + ": " + failure.getCause())
                     .join())
         .filter(failure -> !failure.isEmpty())
         .toList();

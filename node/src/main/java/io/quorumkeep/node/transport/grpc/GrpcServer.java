@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.transport.grpc;
 
-import io.grpc.BindableService;
 import io.grpc.Codec;
 import io.grpc.CompressorRegistry;
 import io.grpc.DecompressorRegistry;
@@ -12,8 +11,6 @@ import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.protobuf.services.HealthStatusManager;
-import io.grpc.protobuf.services.ProtoReflectionService;
-import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.transport.netty.CallObserver;
@@ -84,21 +81,14 @@ public final class GrpcServer implements AutoCloseable {
       int maxBytes = isCrypto ? limits.maxCryptoRequestBytes() : limits.maxMessageBytes();
       builder.addService(InterceptedService.around(service, maxBytes, observer, tokens));
     }
-    for (BindableService service : standardServices()) {
+    List<ServerServiceDefinition> standard = new ArrayList<>(ReflectionServices.all());
+    standard.add(health.getHealthService().bindService());
+    for (ServerServiceDefinition service : standard) {
       builder.addService(
-          InterceptedService.around(
-              service.bindService(), limits.maxMessageBytes(), observer, tokens));
+          InterceptedService.around(service, limits.maxMessageBytes(), observer, tokens));
     }
     this.server = builder.fallbackHandlerRegistry(new UnknownMethodHandler(observer)).build();
     setServing(false);
-  }
-
-  @SuppressWarnings("deprecation") // Many tools know only the alpha version of reflection.
-  private List<BindableService> standardServices() {
-    return List.of(
-        health.getHealthService(),
-        ProtoReflectionServiceV1.newInstance(),
-        ProtoReflectionService.newInstance());
   }
 
   /** Throws if the schema names no permission for a method. */

@@ -12,6 +12,8 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.semconv.ErrorAttributes;
 import io.opentelemetry.semconv.RpcAttributes;
 import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.v1.BatchCreateKeysRequest;
+import io.quorumkeep.v1.BatchRetrieveKeysRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +74,13 @@ public final class CallSpans extends ServerStreamTracer {
               .filter(UUID_TEXT.asMatchPredicate())
               .map(id -> id.toLowerCase(Locale.ROOT))
               .toList();
-      add(requestIds, ids.isEmpty() && defaultId != null ? List.of(defaultId.toString()) : ids);
+      // The items of these batches get new IDs instead.
+      boolean takesDefault =
+          !(request instanceof BatchRetrieveKeysRequest
+              || request instanceof BatchCreateKeysRequest);
+      add(
+          requestIds,
+          ids.isEmpty() && takesDefault && defaultId != null ? List.of(defaultId.toString()) : ids);
     }
   }
 

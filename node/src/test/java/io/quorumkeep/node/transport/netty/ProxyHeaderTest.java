@@ -4,10 +4,19 @@ package io.quorumkeep.node.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
+import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import io.quorumkeep.testing.Patience;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,7 +42,8 @@ class ProxyHeaderTest {
       assertThat(ProxyHeader.parse(Arrays.copyOf(header, length))).isNull();
     }
 
-    ProxyHeader read = ProxyHeader.parse(Arrays.copyOf(header, header.length + 200));
+    ProxyHeader read =
+        Objects.requireNonNull(ProxyHeader.parse(Arrays.copyOf(header, header.length + 200)));
 
     assertThat(SourceAddresses.of(read.source())).isEqualTo(source);
     assertThat(read.length()).isEqualTo(header.length);
@@ -61,6 +71,33 @@ class ProxyHeaderTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new ProxyProtocol(List.of(network)))
         .withMessageStartingWith("proxyProtocol.from has " + network);
+  }
+
+  @Test
+  void givenManyConnections_whenTheyCloseOrSendTheirHeaders_thenLaterOnesAreAccepted() {
+    ProxyProtocol proxies = new ProxyProtocol(List.of("127.0.0.1", "::1"));
+    List<String> callers = new ArrayList<>();
+
+    for (int i = 0; i < 2_200; i++) {
+      EmbeddedChannel connection =
+          new EmbeddedChannel() {
+            @Override
+            protected SocketAddress remoteAddress0() {
+              return new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+            }
+          };
+      proxies.accept(
+          connection,
+          Patience.LIMIT,
+          () -> callers.add(SourceAddresses.of(ProxyProtocol.callerOf(connection))));
+      if (i % 2 == 0) {
+        connection.writeInbound(
+            Unpooled.wrappedBuffer(bytes("PROXY TCP4 192.0.2.7 10.0.0.1 9 7443")));
+      }
+      connection.finishAndReleaseAll();
+    }
+
+    assertThat(callers).hasSize(1_100).containsOnly("192.0.2.7:9");
   }
 
   private static byte[] bytes(String text) {

@@ -62,7 +62,8 @@ class PageServerTest {
         .containsKey("/large");
     InetSocketAddress sidecar = new InetSocketAddress("127.0.0.6", 50_000);
     assertThat(server.pagesFor(sidecar, node)).doesNotContainKey("/large");
-    assertThat(server.pagesFor(sidecar, new InetSocketAddress("127.0.0.1", 7445)))
+    assertThat(
+            server.pagesFor(sidecar, new InetSocketAddress(InetAddress.getLoopbackAddress(), 7445)))
         .containsKey("/large");
   }
 
