@@ -2,8 +2,6 @@
 package io.quorumkeep.raft.election;
 
 import io.quorumkeep.raft.PeerId;
-import io.quorumkeep.raft.config.ElectionTimeouts;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -88,9 +86,9 @@ public final class VoteCount {
    *
    * @param random from 0 to 1, drawn once for the round
    */
-  public Duration timeout(ElectionTimeouts timeouts, double random) {
-    Duration spread = timeouts.max().minus(timeouts.min().dividedBy(2));
-    return timeouts.max().minusNanos(isSplit ? (long) (random * spread.toNanos()) : 0);
+  public long timeoutNanos(long minNanos, long maxNanos, double random) {
+    long spread = maxNanos - minNanos / 2;
+    return maxNanos - (isSplit ? (long) (random * spread) : 0);
   }
 
   /** Why each missing vote is missing. */

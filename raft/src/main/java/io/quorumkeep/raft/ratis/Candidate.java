@@ -247,7 +247,8 @@ final class Candidate implements AutoCloseable {
       double random = ThreadLocalRandom.current().nextDouble();
       while (!round.isOver()
           && isRunning(round)
-          && System.nanoTime() - start < round.timeout(timeouts, random).toNanos()) {
+          && System.nanoTime() - start
+              < round.timeoutNanos(timeouts.min().toNanos(), timeouts.max().toNanos(), random)) {
         Runnable response = responses.poll(POLL.toNanos(), TimeUnit.NANOSECONDS);
         if (response != null) {
           response.run();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
-import io.quorumkeep.raft.config.ElectionTimeouts;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +23,7 @@ class SplitVoteTest {
     "false, 8, 1, 700"
   })
   void givenRefusal_whenItIsForAnotherCandidate_thenTheWaitIsRandom(
-      boolean preVote, long indexOfB, double random, long millis) {
+      boolean preVote, long indexOfB, double random, long nanos) {
     VoteCount round =
         new VoteCount(
             new VoteRequest(A, 5, new LogPosition(4, 7), preVote),
@@ -32,6 +31,6 @@ class SplitVoteTest {
 
     round.add(B, new VoteResponse(B, /* granted= */ false, 5, new LogPosition(4, indexOfB)));
 
-    assertThat(round.timeout(ElectionTimeouts.DEFAULT, random)).hasMillis(millis);
+    assertThat(round.timeoutNanos(500, 700, random)).isEqualTo(nanos);
   }
 }
