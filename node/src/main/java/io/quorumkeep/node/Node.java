@@ -436,7 +436,7 @@ public final class Node implements AutoCloseable {
             limits.maxConnectionAgeGrace(),
             NodeSettings.apiLimits(limits),
             traces.tracers(),
-            NodeSettings.proxyProtocol(config),
+            NodeSettings.proxyProtocol(config.proxies()),
             config.grpc().refuseBearerTokens()),
         GrpcServices.of(gateway, limits.requestTimeout()),
         metrics.requests());

@@ -11,6 +11,7 @@ import io.quorumkeep.client.internal.NodeAddress;
 import io.quorumkeep.client.internal.TlsCredentials;
 import io.quorumkeep.client.internal.Transport;
 import io.quorumkeep.client.internal.Trust;
+import io.quorumkeep.client.settings.ClientSettings;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
@@ -240,10 +241,7 @@ public final class QuorumkeepClientBuilder {
   private MemberList members(int defaultPort) {
     return new MemberList(
         NodeAddress.parseList(nodes, defaultPort),
-        discovers == null
-            ? MemberList.parseSetting(
-                System.getenv().getOrDefault("QUORUMKEEP_DISCOVER_MEMBERS", ""))
-            : discovers);
+        discovers == null ? ClientSettings.ofEnvironment().discoversMembers() : discovers);
   }
 
   private TlsCredentials tls() {

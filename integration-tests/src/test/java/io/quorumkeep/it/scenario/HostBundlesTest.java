@@ -105,7 +105,7 @@ class HostBundlesTest {
     assertThat(run(again + "--renew --shared-name lb.example.org")).startsWith("0:");
     assertThat(run(again + "--host added.example.org")).startsWith("0:");
 
-    for (String node : List.of("shared/node-1/", "shared/node-4/")) {
+    for (String node : List.of("shared/node-1/", "shared/node-3/")) {
       assertThat(names(node + "server.pem")).contains("keys.example.org", "lb.example.org");
       assertThat(names(node + "peer.pem")).doesNotContain("keys.example.org");
     }

@@ -26,6 +26,7 @@ record Libraries(String root) {
             "transport.http..",
             "transport.kmip..",
             "transport.netty..",
+            "transport.trace..",
             "server.observability.."),
         only(
             "io.quorumkeep.v1..",
@@ -33,7 +34,8 @@ record Libraries(String root) {
             "api.operations..",
             "transport.grpc..",
             "transport.http..",
-            "transport.kmip.."),
+            "transport.kmip..",
+            "transport.trace.."),
         only("org.rocksdb..", "state.store.rocksdb.."),
         only("org.bouncycastle..", "crypto.bc.."),
         only("org.apache.kafka..", "audit.export.kafka.."),

@@ -2,31 +2,21 @@
 package io.quorumkeep.client.internal;
 
 import io.quorumkeep.common.DaemonThreads;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /** Runs blocking calls. Those that run or wait are bounded by number and by request size. */
 final class CallQueue implements AutoCloseable {
   static final int MAX_CALLS = 4_096;
   static final int MAX_MIB = 64;
-  private static final int IDLE_SECONDS = 5;
 
-  private final ThreadPoolExecutor threads;
+  private final ExecutorService threads;
   private int calls;
   private long bytes;
 
   CallQueue(String name, int maxRunning) {
-    threads =
-        new ThreadPoolExecutor(
-            maxRunning,
-            maxRunning,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            DaemonThreads.factory(name));
-    threads.allowCoreThreadTimeOut(true);
+    threads = Executors.newFixedThreadPool(maxRunning, DaemonThreads.factory(name));
   }
 
   /**

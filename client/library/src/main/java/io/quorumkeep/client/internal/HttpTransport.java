@@ -44,7 +44,7 @@ public final class HttpTransport extends Transport {
   private static final int MAX_RUNNING = 32;
 
   private static final int MAX_RUNNING_LEASE_CHECKS = 8;
-  private static final int MAX_RUNNING_PROBES = 16;
+  private static final int MAX_RUNNING_PROBES = 8;
 
   private final MemberList members;
   private final NodeSelector selector;

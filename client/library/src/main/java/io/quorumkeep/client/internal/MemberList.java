@@ -35,17 +35,6 @@ public final class MemberList {
     this.discovers = discovers;
   }
 
-  /** Reads the value of {@code QUORUMKEEP_DISCOVER_MEMBERS}, which is empty if it is not set. */
-  public static boolean parseSetting(String value) {
-    return switch (value) {
-      case "", "true" -> true;
-      case "false" -> false;
-      default ->
-          throw new IllegalArgumentException(
-              "QUORUMKEEP_DISCOVER_MEMBERS must be true or false, not \"" + value + "\"");
-    };
-  }
-
   List<NodeAddress> given() {
     return given;
   }

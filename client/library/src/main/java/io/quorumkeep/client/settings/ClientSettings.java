@@ -3,7 +3,6 @@ package io.quorumkeep.client.settings;
 
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepClientBuilder;
-import io.quorumkeep.client.internal.MemberList;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -24,6 +23,11 @@ public final class ClientSettings {
     this.environment = environment;
     this.file = file;
     this.saved = saved;
+  }
+
+  /** Reads no settings file. */
+  public static ClientSettings ofEnvironment() {
+    return new ClientSettings(System.getenv(), Path.of("client.env"), Map.of());
   }
 
   public static ClientSettings ofProcess() {
@@ -98,7 +102,12 @@ public final class ClientSettings {
 
   /** See {@link QuorumkeepClientBuilder#discoverMembers}. */
   public boolean discoversMembers() {
-    return MemberList.parseSetting(find("DISCOVER_MEMBERS").orElse(""));
+    String value = find("DISCOVER_MEMBERS").orElse("true");
+    if (!value.equals("true") && !value.equals("false")) {
+      throw new IllegalArgumentException(
+          PREFIX + "DISCOVER_MEMBERS must be true or false, not \"" + value + "\"");
+    }
+    return value.equals("true");
   }
 
   private Path needPath(String name) {

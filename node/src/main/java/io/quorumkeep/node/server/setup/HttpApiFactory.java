@@ -57,6 +57,6 @@ public final class HttpApiFactory {
         limits.handshakeTimeout(),
         limits.requestTimeout(),
         limits.maxConnectionAge(),
-        NodeSettings.proxyProtocol(config));
+        NodeSettings.proxyProtocol(config.proxies()));
   }
 }

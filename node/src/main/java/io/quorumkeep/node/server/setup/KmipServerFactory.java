@@ -38,6 +38,6 @@ public final class KmipServerFactory {
         ApiLimits.DEFAULTS.maxConnections(),
         limits.handshakeTimeout(),
         limits.requestTimeout(),
-        NodeSettings.proxyProtocol(config));
+        NodeSettings.proxyProtocol(config.proxies()));
   }
 }

@@ -8,6 +8,7 @@ import io.quorumkeep.node.audit.witness.WitnessClient;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.member.Contact;
+import io.quorumkeep.node.domain.policy.Network;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.state.commit.BatchSettings;
 import io.quorumkeep.node.state.machine.AuditRetention;
@@ -139,8 +140,28 @@ public final class NodeSettings {
         config.raft().electionTimeoutMax().multipliedBy(ELECTION_ROUNDS));
   }
 
-  public static ProxyProtocol proxyProtocol(NodeConfig config) {
-    return new ProxyProtocol(config.proxies());
+  /** Throws {@link IllegalArgumentException} unless each text is a network or an IP address. */
+  public static ProxyProtocol proxyProtocol(List<String> networks) {
+    List<Network> proxies = networks.stream().map(NodeSettings::proxyNetwork).toList();
+    return new ProxyProtocol(
+        source -> {
+          Network address = Network.ofSource(source);
+          return address != null && proxies.stream().anyMatch(proxy -> proxy.contains(address));
+        });
+  }
+
+  private static Network proxyNetwork(String text) {
+    try {
+      Network network = Network.parse(text);
+      if (network.text().endsWith("/0")) {
+        throw new IllegalArgumentException(
+            "list only the load balancers, or any caller can claim any address");
+      }
+      return network;
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "proxyProtocol.from has " + text + ": " + e.getMessage(), e);
+    }
   }
 
   public static ApiLimits apiLimits(NodeConfig.Limits limits) {

@@ -54,7 +54,7 @@ public record GrpcServerSettings(
         DEFAULT_GRACE,
         ApiLimits.DEFAULTS,
         List.of(),
-        new ProxyProtocol(List.of()),
+        new ProxyProtocol(source -> false),
         /* refusesBearerTokens= */ true);
   }
 

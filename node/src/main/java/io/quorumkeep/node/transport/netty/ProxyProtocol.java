@@ -9,15 +9,14 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.util.AttributeKey;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
-import io.quorumkeep.node.domain.policy.Network;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -32,27 +31,13 @@ public final class ProxyProtocol {
       AttributeKey.valueOf("quorumkeep-caller");
   private static final int MAX_WAITING = 1_024;
 
-  private final List<Network> proxies;
+  private final Predicate<String> isProxy;
   private final Semaphore waiting = new Semaphore(MAX_WAITING);
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-  /** Throws {@link IllegalArgumentException} unless each text is a network or an IP address. */
-  public ProxyProtocol(List<String> networks) {
-    this.proxies = networks.stream().map(ProxyProtocol::parse).toList();
-  }
-
-  private static Network parse(String text) {
-    try {
-      Network network = Network.parse(text);
-      if (network.text().endsWith("/0")) {
-        throw new IllegalArgumentException(
-            "list only the load balancers, or any caller can claim any address");
-      }
-      return network;
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(
-          "proxyProtocol.from has " + text + ": " + e.getMessage(), e);
-    }
+  /** The predicate gets an address in the form of {@link SourceAddresses}. */
+  public ProxyProtocol(Predicate<String> isProxy) {
+    this.isProxy = isProxy;
   }
 
   /**
@@ -65,9 +50,7 @@ public final class ProxyProtocol {
 
   /** Runs {@code setUp} as soon as {@link #callerOf} is known, or closes the connection. */
   public void accept(Channel connection, Duration timeout, Runnable setUp) {
-    Network source =
-        proxies.isEmpty() ? null : Network.ofSource(SourceAddresses.of(connection.remoteAddress()));
-    if (source == null || proxies.stream().noneMatch(proxy -> proxy.contains(source))) {
+    if (!isProxy.test(SourceAddresses.of(connection.remoteAddress()))) {
       setUp.run();
     } else if (waiting.tryAcquire()) {
       Future<?> timer =

@@ -66,7 +66,7 @@ public final class HttpFixture implements AutoCloseable {
             TIMEOUT,
             TIMEOUT,
             Duration.ofMinutes(30),
-            new ProxyProtocol(List.of()));
+            new ProxyProtocol(source -> false));
     this.plane =
         new HttpApiServer(
             new HttpApiServer.Dependencies(

@@ -69,7 +69,7 @@ final class KmipFixture implements AutoCloseable {
                 256,
                 TIMEOUT,
                 TIMEOUT,
-                new ProxyProtocol(List.of())),
+                new ProxyProtocol(source -> false)),
             node.gateway(),
             new CallObserver() {
               @Override

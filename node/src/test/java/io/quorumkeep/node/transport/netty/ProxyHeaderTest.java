@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.testing.Patience;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -69,13 +70,13 @@ class ProxyHeaderTest {
   @ValueSource(strings = {"0.0.0.0/0", "::/0", "lb.example.org", "10.0.0.1/8"})
   void givenWrongNetwork_whenConfigured_thenTheErrorNamesTheSetting(String network) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new ProxyProtocol(List.of(network)))
+        .isThrownBy(() -> NodeSettings.proxyProtocol(List.of(network)))
         .withMessageStartingWith("proxyProtocol.from has " + network);
   }
 
   @Test
   void givenManyConnections_whenTheyCloseOrSendTheirHeaders_thenLaterOnesAreAccepted() {
-    ProxyProtocol proxies = new ProxyProtocol(List.of("127.0.0.1", "::1"));
+    ProxyProtocol proxies = NodeSettings.proxyProtocol(List.of("127.0.0.1", "::1"));
     List<String> callers = new ArrayList<>();
 
     for (int i = 0; i < 2_200; i++) {
