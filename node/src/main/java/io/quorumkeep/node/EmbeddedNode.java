@@ -68,6 +68,7 @@ public final class EmbeddedNode implements AutoCloseable {
           "QUORUMKEEP_RAFT_ALLOW_NON_DURABLE_DIRECTORIES", "true",
           "QUORUMKEEP_STORE_BLOCK_CACHE_BYTES", "8388608",
           "QUORUMKEEP_STORE_ROW_CACHE_BYTES", "1048576",
+          "QUORUMKEEP_GRPC_REFUSE_BEARER_TOKENS", "false",
           "QUORUMKEEP_AUDIT_RETENTION", "36500d");
 
   private final CertificateDirectory pki;
