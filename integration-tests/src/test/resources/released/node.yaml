@@ -126,3 +126,7 @@ seal:
       secretIdFile: files/secret-id
       certificate: files/unseal.pem
       privateKey: files/unseal.key
+grpc:
+  refuseBearerTokens: true
+proxyProtocol:
+  from: [192.0.2.0/24]
