@@ -219,6 +219,34 @@ class FailoverTest {
     }
   }
 
+  /** The node stands for a load balancer, whose next connection leads to a healthy node. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("slow")
+  void givenOnlyOneConnection_whenItsNodeIsFrozenOrSealed_thenTheRetryTakesANewOne(
+      boolean isFrozen) {
+    FakeNode balancer = cluster.node(0);
+    try (QuorumkeepClient client =
+        cluster.client().nodes(balancer.address()).maxAttempts(2).build()) {
+      client.retrieve(CARD).close();
+      balancer.on(
+          "RetrieveKey",
+          request -> {
+            if (balancer.connections() > 1) {
+              return Optional.of(FakeResponses.released(request));
+            }
+            if (isFrozen) {
+              return Optional.empty();
+            }
+            throw FakeErrors.retryable(Code.UNAVAILABLE, "SEALED", Duration.ofMillis(1));
+          });
+
+      assertThat(
+              client.withDeadline(FakeCluster.SHORT_DEADLINE.multipliedBy(2)).retrieveAsync(CARD))
+          .succeedsWithin(FakeCluster.PATIENCE);
+    }
+  }
+
   private QuorumkeepClient discoveringClient() {
     return cluster
         .client()

@@ -36,10 +36,14 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
   private static final long MAINTENANCE_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long LOOKUP_NANOS = Duration.ofSeconds(5).toNanos();
 
+  /** While the whole cluster is down, its clients should not add many handshakes. */
+  private static final long REPLACEMENT_NANOS = Duration.ofSeconds(5).toNanos();
+
   private final Helper helper;
   private final Map<InetSocketAddress, Connection> connections = new LinkedHashMap<>();
   private @Nullable GrpcTransport transport;
   private volatile long maintainedNanos = System.nanoTime();
+  private volatile long replacedNanos = System.nanoTime() - REPLACEMENT_NANOS;
   private long lookedUpNanos = System.nanoTime();
 
   private NodeBalancer(Helper helper) {
@@ -95,21 +99,29 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
     helper.getSynchronizationContext().execute(helper::refreshNameResolution);
   }
 
-  /** The only given address may be a load balancer, which has other nodes for a new connection. */
   @Override
   public void timedOut(NodeState node) {
+    replaceIfOnly(node.address());
+  }
+
+  /** The only given address may be a load balancer, which has other nodes for a new connection. */
+  private void replaceIfOnly(InetSocketAddress address) {
     helper
         .getSynchronizationContext()
         .execute(
             () -> {
-              List<InetSocketAddress> ready = addresses(each -> each.isReady && each.isGiven());
-              if (ready.equals(List.of(node.address()))) {
-                Connection silent = Objects.requireNonNull(connections.get(ready.get(0)));
-                connections.put(ready.get(0), connect(silent.subchannel.getAddresses()));
+              if (readyAndGiven().equals(List.of(address))) {
+                Connection old = Objects.requireNonNull(connections.get(address));
+                connections.put(address, connect(old.subchannel.getAddresses()));
                 publish();
-                silent.close();
+                replacedNanos = System.nanoTime();
+                old.close();
               }
             });
+  }
+
+  private List<InetSocketAddress> readyAndGiven() {
+    return addresses(each -> each.isReady && each.isGiven());
   }
 
   /**
@@ -196,6 +208,7 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
     private final GrpcTransport owner;
     private final Map<InetSocketAddress, PickResult> ready = new LinkedHashMap<>();
     private final List<Status> failures = new ArrayList<>();
+    private final List<InetSocketAddress> given = readyAndGiven();
     private final boolean isConnecting =
         connections.values().stream().anyMatch(each -> each.isGiven() && each.failure == null);
 
@@ -233,6 +246,10 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
         maintainedNanos = now;
         helper.getSynchronizationContext().execute(() -> maintain(now));
       }
+      if (node != null && needsNewConnection(leg, node, now)) {
+        replaceIfOnly(node.address());
+        return PickResult.withNoResult();
+      }
       if (node != null) {
         // If the selector is ahead of this snapshot, the next picker is on its way.
         return ready.getOrDefault(node.address(), PickResult.withNoResult());
@@ -244,6 +261,16 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
           failures.isEmpty()
               ? NodeListResolverProvider.noSuchHost(owner.selector().members())
               : failures.get(leg.number() % failures.size()));
+    }
+
+    /** Whether a retry would use the only connection again, although its node is at fault. */
+    private boolean needsNewConnection(Route.Leg leg, NodeState node, long now) {
+      return leg.number() > 1
+          && !leg.route().isNodeSpecific()
+          && node.hasFailedLately(now)
+          && owner.selector().members().given().size() == 1
+          && given.equals(List.of(node.address()))
+          && now - replacedNanos >= REPLACEMENT_NANOS;
     }
   }
 
