@@ -17,7 +17,7 @@ final class OpenLoopLoad {
   private static final int DIGITS = 3;
 
   /** A blocking call takes a thread. Further calls queue, and that counts as latency. */
-  private static final int MAX_IN_FLIGHT = 1_024;
+  private static final int MAX_IN_FLIGHT = 4_096;
 
   private static final int DRAIN_SECONDS = 60;
 
@@ -26,6 +26,7 @@ final class OpenLoopLoad {
   private final long startNanos = System.nanoTime();
   private final Recorder latency = new Recorder(DIGITS);
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
+  private final AtomicLong answers = new AtomicLong();
   private final AtomicLong failures = new AtomicLong();
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
   private long started;
@@ -42,6 +43,10 @@ final class OpenLoopLoad {
   /** The latencies in nanoseconds of the calls that have ended since the last time. */
   Histogram takeLatency() {
     return latency.getIntervalHistogram();
+  }
+
+  long answers() {
+    return answers.get();
   }
 
   /** Calls that failed or were refused. */
@@ -65,6 +70,7 @@ final class OpenLoopLoad {
       target.call(
           (good, bad) -> {
             latency.recordValue(Math.max(0, System.nanoTime() - dueNanos));
+            answers.addAndGet(good);
             failures.addAndGet(bad);
             inFlight.release();
           });

@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.bench;
 
-import static io.quorumkeep.bench.InterleavedComparison.spread;
-
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,10 +25,11 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Starts a cluster of three voters, and one of three voters and three listeners. Warms both",
-      "up, gives each node the same CPU quota, and saturates them in turns. Prints the rates and",
-      "their ratios. Fails unless each response has one audit record. Needs root, for cgroups.",
+      "up, gives each node the same CPU quota, and loads them in turns. Capacity is the",
+      "highest open-loop rate with no failure and a p99 below 250 ms; NaN needs more --rounds.",
+      "Fails if responses lack audit records. Needs root, for cgroups.",
       "If a turn leaves no idle time, six nodes and the load do not fit: lower --cores.",
-      "On two cores it takes about 30 minutes."
+      "On two cores it takes about 45 minutes."
     })
 public final class ScalingBench implements Callable<Integer> {
   private static final int VOTERS = 3;
@@ -52,7 +51,7 @@ public final class ScalingBench implements Callable<Integer> {
   @Option(
       names = "--rounds",
       description = "Turns of each cluster and workload. Default: ${DEFAULT-VALUE}.")
-  private int rounds = 7;
+  private int rounds = 10;
 
   @Option(names = "--seconds", description = "Length of a turn. Default: ${DEFAULT-VALUE}.")
   private double seconds = 5;
@@ -72,6 +71,12 @@ public final class ScalingBench implements Callable<Integer> {
 
   @Option(names = "--round-robin", description = "Ignore /preferred, as a Kubernetes Service does.")
   private boolean isRoundRobin;
+
+  @Option(
+      names = "--against-build",
+      paramLabel = "CLONE",
+      description = "Add three voters that run the build of this clone.")
+  private @Nullable Path otherBuild;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -96,12 +101,17 @@ public final class ScalingBench implements Callable<Integer> {
     ClusterOptions options = new ClusterOptions(VOTERS, null, flags, Map.of());
     Path directory = Files.createTempDirectory("quorumkeep-bench-");
     try (ScalingCluster small = new ScalingCluster(directory.resolve("small"), options);
-        ScalingCluster large = new ScalingCluster(directory.resolve("large"), options)) {
+        ScalingCluster large = new ScalingCluster(directory.resolve("large"), options);
+        ScalingCluster other = new ScalingCluster(directory.resolve("other"), options)) {
+      if (otherBuild != null) {
+        other.install(otherBuild);
+        other.start(0);
+      }
       small.start(0);
       large.start(LISTENERS);
       say("the leaders are " + small.leader() + " of three, and " + large.leader() + " of six");
       for (ScalingWorkload workload : workloads) {
-        compare(workload, small, large);
+        compare(workload, small, large, other);
       }
       summary.forEach(this::say);
       return isAudited ? 0 : 1;
@@ -115,6 +125,9 @@ public final class ScalingBench implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--rounds and --seconds must be positive, and --warmup not negative");
     }
+    if (otherBuild != null && !Files.isDirectory(otherBuild.resolve(ComparedClusters.JARS))) {
+      throw new ParameterException(spec.commandLine(), "build " + otherBuild + " first");
+    }
     if (!CpuQuota.isAvailable()) {
       throw new ParameterException(
           spec.commandLine(), "CPU quotas need root, and writable cgroups");
@@ -125,45 +138,51 @@ public final class ScalingBench implements Callable<Integer> {
     }
   }
 
-  private void compare(ScalingWorkload workload, ScalingCluster small, ScalingCluster large)
+  private void compare(
+      ScalingWorkload workload, ScalingCluster small, ScalingCluster large, ScalingCluster other)
       throws IOException, InterruptedException {
     ClusterTarget.Nodes to =
         isRoundRobin || !workload.followsPreference()
             ? ClusterTarget.Nodes.ALL
             : ClusterTarget.Nodes.PREFERRED;
-    try (ScalingLoad three = new ScalingLoad(small, workload, to, this::say);
-        ScalingLoad six = new ScalingLoad(large, workload, to, this::say)) {
-      // The smaller one last: it is done before the idle connections of the other time out.
-      six.warmUp(warmup);
-      three.warmUp(warmup);
-      six.endWarmUp();
-      three.endWarmUp();
-      small.limit(cores);
-      large.limit(cores);
-      for (int round = 0; round < rounds; round++) {
-        six.measure(seconds);
-        three.measure(seconds);
+    try (ScalingLoad three = new ScalingLoad("3 nodes", small, workload, to, this::say);
+        ScalingLoad six = new ScalingLoad("6 nodes", large, workload, to, this::say);
+        ScalingLoad older =
+            otherBuild == null
+                ? null
+                : new ScalingLoad("other build", other, workload, to, this::say)) {
+      List<ScalingLoad> loads = older == null ? List.of(six, three) : List.of(six, three, older);
+      for (ScalingLoad load : loads) {
+        load.warmUp(warmup);
+      }
+      for (ScalingLoad load : loads) {
+        load.endWarmUp(cores);
+      }
+      for (int turn = 0; turn < rounds * loads.size(); turn++) {
+        loads.get(turn % loads.size()).measure(seconds);
       }
       if (profile != null) {
         six.profile(new Profiler(profile), workload.label(), seconds);
       }
-      small.liftLimits();
-      large.liftLimits();
-      isAudited &= three.check();
-      isAudited &= six.check();
-      List<Double> ratios =
-          IntStream.range(0, rounds)
-              .mapToObj(round -> six.rates().get(round) / three.rates().get(round))
-              .toList();
-      summary.add(
-          workload.label()
-              + ": three nodes"
-              + spread(three.rates())
-              + ", six"
-              + spread(six.rates())
-              + ", ratio"
-              + spread(ratios));
+      for (ScalingLoad load : loads) {
+        isAudited &= load.check();
+      }
+      summarize(workload.label() + ", six nodes beside three", six, three);
+      if (older != null) {
+        summarize(workload.label() + ", three nodes beside the other build", three, older);
+      }
     }
+  }
+
+  private void summarize(String what, ScalingLoad one, ScalingLoad other) {
+    summary.add(
+        String.format(
+            Locale.ROOT,
+            "%s: %.0f/s and %.0f/s, ratio %.2f",
+            what,
+            one.capacity(),
+            other.capacity(),
+            one.capacity() / other.capacity()));
   }
 
   private void say(String line) {

@@ -20,9 +20,6 @@ import java.util.stream.Stream;
 final class ScalingCluster implements AutoCloseable {
   private static final int KEYS = 1_000;
 
-  /** Calls queue on saturated nodes, for longer than the Java client's default allows. */
-  private static final Duration DEADLINE = Duration.ofSeconds(20);
-
   private final LocalCluster cluster;
   private final ClusterOptions options;
   private final BenchRequests requests = new BenchRequests(KEYS, KEYS);
@@ -33,6 +30,14 @@ final class ScalingCluster implements AutoCloseable {
   ScalingCluster(Path directory, ClusterOptions options) {
     this.cluster = LocalCluster.create(directory, options).openHttp();
     this.options = options;
+  }
+
+  /** Makes the voters run the build of another clone. */
+  void install(Path clone) {
+    cluster
+        .nodes()
+        .forEach(
+            node -> node.install(clone.toAbsolutePath().resolve(ComparedClusters.JARS) + "/*"));
   }
 
   void start(int listeners) throws IOException, InterruptedException {
@@ -103,7 +108,7 @@ final class ScalingCluster implements AutoCloseable {
             1,
             Workload.RETRIEVE,
             workload.shape(),
-            addresses -> cluster.client(LocalCluster.ADMIN, addresses, DEADLINE));
+            addresses -> cluster.defaultClient(LocalCluster.ADMIN, addresses).build());
     if (workload == ScalingWorkload.SIGN) {
       target.compute(CryptoWorkload.named("sign-rsa-3072").get(0), CallMode.UNARY);
     } else if (workload == ScalingWorkload.VAULT) {

@@ -3,16 +3,16 @@ package io.quorumkeep.bench;
 
 import java.util.Locale;
 
-/** What {@link ScalingBench} saturates a cluster with. */
+/** What {@link ScalingBench} loads a cluster with. The callers are those of the warm-up. */
 enum ScalingWorkload {
   /** RSA-3072 signatures. */
   SIGN(8),
   /** Encryption of 4 KiB over the Vault API. */
   VAULT(128),
   /** One gRPC call for each retrieval. */
-  RETRIEVE(1_024),
+  RETRIEVE(128),
   /** Retrievals through the Java client, with a thread for each caller. */
-  LIBRARY(512);
+  LIBRARY(128);
 
   private final int callersPerNode;
 
@@ -28,9 +28,9 @@ enum ScalingWorkload {
     return this == LIBRARY ? CallMode.LIBRARY : CallMode.UNARY;
   }
 
-  /** The Java client balances by itself. */
+  /** As with the chart: its Service for HTTP does not, and the Java client balances by itself. */
   boolean followsPreference() {
-    return this != LIBRARY;
+    return this == SIGN || this == RETRIEVE;
   }
 
   String label() {
