@@ -79,6 +79,7 @@ audit:
 limits:
   maxBatchCommands: 2
   maxBatchesInFlight: 3
+  maxBatchDelay: 50ms
   maxPendingCommands: 4
   requestTimeout: 5s
   maxMessageBytes: 65536

@@ -384,6 +384,7 @@ public final class Node implements AutoCloseable {
     metrics.watchExpiry(() -> expiring.count(context.time().now()));
     metrics.watchCheckpoints(
         new StateReader(replica.store())::checkpoint, replica.readiness().witnesses());
+    metrics.watchBatchDelay(replica.batching()::delay);
     metrics.watchCpuWait(replica.cpuWait()::ofThisNode);
     metrics.watchRowScrub(replica.rowScrubber()::age);
     metrics.watchSeal(replica.materials()::isSealed);

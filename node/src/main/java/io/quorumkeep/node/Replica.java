@@ -46,6 +46,7 @@ import io.quorumkeep.node.server.setup.ReplicaServiceFactory;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.server.setup.SealArea;
 import io.quorumkeep.node.state.commit.AdmissionControl;
+import io.quorumkeep.node.state.commit.BatchController;
 import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.commit.CpuWait;
 import io.quorumkeep.node.state.commit.GroupCommit;
@@ -152,7 +153,8 @@ public final class Replica implements AutoCloseable {
     RowDigestTracker digest = new RowDigestTracker(store, thread(ThreadRole.ROW_SCRUB));
     this.rowScrubber = new RowScrubber(digest, thread(ThreadRole.ROW_SCRUB), time, ports.halt());
     this.comparator =
-        ReplicaServiceFactory.newComparator(ports, settings, commit.cpuWait(), listeners.applied());
+        ReplicaServiceFactory.newComparator(
+            ports, settings, commit.controller(), listeners.applied());
     BatchOwner owner = new BatchOwner(node, incarnation, comparator.guard(commit));
     this.stateMachine =
         new ClusterStateMachine(
@@ -172,7 +174,7 @@ public final class Replica implements AutoCloseable {
     this.clocks =
         new ClockSkewMonitor(
             members::others, settings.maxClockOffset(), thread(ThreadRole.LEADER_FITNESS), time);
-    this.reports = new MemberReports(this::report, time);
+    this.reports = new MemberReports(() -> isServing.getAsBoolean(), time);
     this.elections = factory.newElectionMonitor(this::raft, clocks);
     this.sealing = SealArea.of(factory, members);
     this.formation = FormationArea.of(factory, members, this::raft);
@@ -225,15 +227,9 @@ public final class Replica implements AutoCloseable {
     return handlers;
   }
 
-  private MemberReports.Report report() {
-    return new MemberReports.Report(
-        isServing.getAsBoolean(), cpuWait().ofThisNode(), commit.entryInterval().ofThisNode());
-  }
-
   private CompletableFuture<ByteString> answerPoll(PeerId member, ByteString report) {
     reports.receive(member, report);
-    cpuWait().setOfOthers(reports.cpuWaitOfMost());
-    commit.entryInterval().setOfLeader(reports.entryInterval());
+
     return CompletableFuture.completedFuture(clocks.read());
   }
 
@@ -456,6 +452,10 @@ public final class Replica implements AutoCloseable {
 
   GroupCommit commit() {
     return commit;
+  }
+
+  public BatchController batching() {
+    return commit.controller();
   }
 
   public CpuWait cpuWait() {

@@ -16,6 +16,11 @@ final class SimCpuQuota {
     untilNanos = nowNanos + periods * PERIOD_NANOS;
   }
 
+  /** Counts from the start of the last shortage. */
+  long throttledPeriods(long nowNanos) {
+    return (Math.min(nowNanos, untilNanos) - fromNanos) / PERIOD_NANOS;
+  }
+
   /** When a task runs that is due at this time. */
   long runsAt(long dueNanos) {
     long phase = (dueNanos - fromNanos) % PERIOD_NANOS;

@@ -153,7 +153,7 @@ final class SimProcess {
   }
 
   private void batchClosed(int commands, long waitNanos) {
-    if (commands > 1 && replica.cpuWait().isShortage()) {
+    if (commands > 1 && !replica.batching().interval().isZero()) {
       world.journal().count(BATCH_IN_SHORTAGE);
     }
   }
@@ -385,6 +385,11 @@ final class SimProcess {
                 case DUE_WORK -> newThread(dueLife);
                 default -> newThread(life);
               });
+    }
+
+    @Override
+    public long throttledPeriods() {
+      return node.cpuQuota().throttledPeriods(world.loop().nowNanos());
     }
 
     @Override

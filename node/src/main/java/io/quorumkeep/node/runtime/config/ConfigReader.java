@@ -285,11 +285,16 @@ public final class ConfigReader {
   }
 
   private static NodeConfig.Limits limits(ConfigSection section) {
+    Duration timeout =
+        section.duration("requestTimeout", ofSeconds(10), ofMillis(100), ofSeconds(30));
+    Duration longestDelay = ofMillis(Math.min(500, timeout.toMillis() / 4));
+    Duration usualDelay = ofMillis(Math.min(180, longestDelay.toMillis()));
     return new NodeConfig.Limits(
         section.integer("maxBatchCommands", 1_024, 1, 65_536),
         section.integer("maxBatchesInFlight", 1, 1, 64),
+        section.duration("maxBatchDelay", usualDelay, Duration.ZERO, longestDelay),
         section.integer("maxPendingCommands", 16_384, 1, 1 << 20),
-        section.duration("requestTimeout", ofSeconds(10), ofMillis(100), ofSeconds(30)),
+        timeout,
         section.integer("maxMessageBytes", 256 << 10, 4 << 10, 4 << 20),
         section.integer("maxMetadataBytes", 8 << 10, 1 << 10, 64 << 10),
         section.integer("maxStreamsPerConnection", 128, 1, 10_000),

@@ -257,6 +257,7 @@ public record NodeConfig(
   public record Limits(
       int maxBatchCommands,
       int maxBatchesInFlight,
+      Duration maxBatchDelay,
       int maxPendingCommands,
       Duration requestTimeout,
       int maxMessageBytes,

@@ -10,4 +10,9 @@ public interface ReplicaThreads {
    * Lets the thread of a job finish what it was given, and drops its timers. May be called twice.
    */
   void end(ThreadRole role);
+
+  /** In how many scheduler periods a CPU limit has stopped these threads so far. */
+  default long throttledPeriods() {
+    return 0;
+  }
 }

@@ -335,6 +335,15 @@ public final class Metrics implements AutoCloseable {
         .register(registry);
   }
 
+  /** Shows the most that batching adds to a request. To be called once. */
+  public void watchBatchDelay(Supplier<Duration> delay) {
+    Gauge.builder("quorumkeep.batch.delay", () -> delay.get().toNanos() / 1e9)
+        .description("The most that this node's batching adds to a request at present")
+        .baseUnit("seconds")
+        .strongReference(true)
+        .register(registry);
+  }
+
   /** Shows how long ago all files were last read. To be called once. */
   public void watchDiskScrub(Supplier<Duration> age) {
     Gauge.builder("quorumkeep.disk.scrub.age", () -> age.get().toSeconds())

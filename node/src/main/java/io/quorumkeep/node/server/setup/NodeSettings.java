@@ -137,7 +137,8 @@ public final class NodeSettings {
         limits.maxBatchesInFlight(),
         limits.maxPendingCommands(),
         limits.requestTimeout(),
-        config.raft().electionTimeoutMax().multipliedBy(ELECTION_ROUNDS));
+        config.raft().electionTimeoutMax().multipliedBy(ELECTION_ROUNDS),
+        limits.maxBatchDelay());
   }
 
   /** Throws {@link IllegalArgumentException} unless each text is a network or an IP address. */

@@ -34,8 +34,8 @@ import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.state.commit.AdmissionControl;
+import io.quorumkeep.node.state.commit.BatchController;
 import io.quorumkeep.node.state.commit.BatchObserver;
-import io.quorumkeep.node.state.commit.CpuWait;
 import io.quorumkeep.node.state.commit.GroupCommit;
 import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.node.state.commit.confirm.Confirmations;
@@ -64,14 +64,17 @@ public record ReplicaServiceFactory(
 
   /** It shares the thread of the group commit, which saves a handoff for each batch. */
   public static ReplicaComparator newComparator(
-      ReplicaPorts ports, ReplicaSettings settings, CpuWait cpuWait, Runnable onConfirmed) {
+      ReplicaPorts ports,
+      ReplicaSettings settings,
+      BatchController batching,
+      Runnable onConfirmed) {
     return new ReplicaComparator(
         new ReplicaComparator.Dependencies(
             ports.threads().of(ThreadRole.GROUP_COMMIT),
             ports.threads().of(ThreadRole.RESPONDER),
             ports.time(),
             settings.batches().requestTimeout(),
-            cpuWait::messageDelay,
+            batching::interval,
             Set.of(GroupCommit.forwardingMethod(), ClockSkewMonitor.METHOD),
             ports.halt(),
             onConfirmed));
@@ -90,6 +93,7 @@ public record ReplicaServiceFactory(
         ports.threads().of(ThreadRole.GROUP_COMMIT),
         ports.threads().of(ThreadRole.RESPONDER),
         ports.time(),
+        ports.threads()::throttledPeriods,
         admission,
         observer);
   }

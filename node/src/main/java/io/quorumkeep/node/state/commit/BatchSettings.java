@@ -14,6 +14,7 @@ import java.time.Duration;
  * @param maxPending requests that a node holds; more are refused
  * @param requestTimeout how long a request may take that brings no deadline of its own
  * @param maxLeaderWait how long a node without a leader holds the requests of callers
+ * @param maxDelay the most that the {@link BatchController} adds to a request
  */
 public record BatchSettings(
     int maxCommands,
@@ -21,7 +22,8 @@ public record BatchSettings(
     int maxInFlight,
     int maxPending,
     Duration requestTimeout,
-    Duration maxLeaderWait) {
+    Duration maxLeaderWait,
+    Duration maxDelay) {
   private static final int PENDING_ENTRIES = 16;
 
   public BatchSettings {
@@ -33,14 +35,21 @@ public record BatchSettings(
     }
   }
 
-  /** Callers wait for a leader as long as for any response. */
+  /** Callers wait for a leader as long as for any response, and batches for a fiftieth of that. */
   public BatchSettings(
       int maxCommands,
       int maxEntryBytes,
       int maxInFlight,
       int maxPending,
       Duration requestTimeout) {
-    this(maxCommands, maxEntryBytes, maxInFlight, maxPending, requestTimeout, requestTimeout);
+    this(
+        maxCommands,
+        maxEntryBytes,
+        maxInFlight,
+        maxPending,
+        requestTimeout,
+        requestTimeout,
+        requestTimeout.dividedBy(50));
   }
 
   /** The largest command that fits into an entry, whoever asks. */

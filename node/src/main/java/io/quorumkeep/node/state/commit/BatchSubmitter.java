@@ -39,15 +39,11 @@ final class BatchSubmitter {
   private final LocalBatchQueue own;
   private final ForwardedBatchQueue others;
   private final Runnable goOn;
-  private final BatchLinger linger;
-  private final BatchPacer pacer;
-  private final EntryInterval entryInterval;
+  private final BatchController controller;
   private final Set<InFlight> underWay = new LinkedHashSet<>();
   private @Nullable Dependencies deps;
   private boolean ownFirst;
   private boolean pausing;
-  private int newCalls;
-  private long departures;
 
   private record Dependencies(ReplicatedLog log, PeerChannel channel, LogClock clock) {}
 
@@ -80,28 +76,19 @@ final class BatchSubmitter {
       TimeSource time,
       LocalBatchQueue own,
       ForwardedBatchQueue others,
-      CpuWait cpuWait,
-      EntryInterval entryInterval,
+      BatchController controller,
       Runnable goOn) {
     this.settings = settings;
     this.scheduler = scheduler;
     this.time = time;
     this.own = own;
     this.others = others;
-    this.entryInterval = entryInterval;
+    this.controller = controller;
     this.goOn = goOn;
-    this.linger = new BatchLinger(scheduler, time, goOn);
-    this.pacer = new BatchPacer(cpuWait, scheduler, time, this::followers, goOn);
   }
 
   void start(ReplicatedLog log, PeerChannel channel, LogClock clock) {
     deps = new Dependencies(log, channel, clock);
-  }
-
-  /** Notes a call with so many requests. */
-  void arrived(int requests) {
-    linger.arrived(requests);
-    newCalls++;
   }
 
   boolean isIdle() {
@@ -116,26 +103,26 @@ final class BatchSubmitter {
    *     entry leaves anyway for those of other nodes
    */
   void propose(int held, boolean isBehind) {
-    linger.holds(held, nodesWith(held));
+    controller.holdsRequestsOf(nodesWith(held));
     boolean more = true;
     while (more && !pausing && !isFull()) {
       more =
           ((!isBehind && own.hasWork()) || !others.isEmpty())
-              && !isPaced()
-              && !linger.isWorthWaiting(own.open(), nodesWith(own.open()))
+              && !awaitsInterval()
+              && !awaitsNodes()
               && proposeOnce();
     }
   }
 
-  private int followers() {
-    RaftStatus status = deps == null ? null : deps.log().status();
-    return status != null && status.isLeader() ? status.members().size() - 1 : 0;
+  /** A forwarded batch has waited for the interval of its own node already. */
+  boolean awaitsInterval() {
+    return others.isEmpty() && !own.fillsBatch() && controller.awaitsInterval();
   }
 
-  private boolean isPaced() {
+  private boolean awaitsNodes() {
     return !own.fillsBatch()
-        && pacer.isTooEarly()
-        && others.waitingRequests() < pacer.fullEntry(settings.maxCommands());
+        && others.waitingRequests() < settings.maxCommands()
+        && controller.awaitsNodes(nodesWith(own.open()));
   }
 
   /** How many nodes have requests here. Each other node sends one batch at a time. */
@@ -168,7 +155,7 @@ final class BatchSubmitter {
   }
 
   private boolean appendEntry(ReplicatedLog log, RaftStatus status, Instant now) {
-    entryInterval.setOfThisNode(pacer.interval());
+
     InFlight entry = new InFlight(status.self(), status.term());
     return depart(
         entry,
@@ -250,11 +237,7 @@ final class BatchSubmitter {
       underWay.remove(what);
       return false;
     }
-    linger.left(own.open());
-    pacer.left(
-        newCalls + what.others.size(), what.others.stream().mapToInt(PeerBatch::requests).sum());
-    newCalls = 0;
-    departures++;
+    controller.left();
     var unused =
         end.thenAccept(
             appendOutcome -> {
@@ -285,25 +268,8 @@ final class BatchSubmitter {
         && appendOutcome == AppendOutcome.APPLIED
         && what.leader.equals(known.log().status().self())
         && !anotherFollowed) {
-      announceCommit(known.log());
+      known.log().announceCommit();
     }
-  }
-
-  /** While entries are paced, the next one is most likely on its way. */
-  private void announceCommit(ReplicatedLog log) {
-    Duration interval = pacer.interval();
-    if (interval.isZero()) {
-      log.announceCommit();
-      return;
-    }
-    long before = departures;
-    scheduler.after(
-        interval.multipliedBy(2),
-        () -> {
-          if (departures == before) {
-            log.announceCommit();
-          }
-        });
   }
 
   /**

@@ -21,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,17 +68,17 @@ public final class GroupCommit implements BatchListener {
 
   private final ApplyBackpressure backpressure;
   private final CpuWait cpuWait;
-  private final EntryInterval entryInterval;
-  private final BatchSizeLimit sizeLimit;
+  private final BatchController controller;
   private final LocalBatchQueue own;
   private final ForwardedBatchQueue others;
   private final BatchSubmitter submitter;
 
   /**
-   * While this is set, a new request could only wait, so it need not wake the scheduler. That runs
-   * anyway when what is in progress or being answered ends, and at each sweep.
+   * While this node holds fewer requests, a new one could only wait, so it need not wake the
+   * scheduler. That runs anyway when what is in progress or being answered ends, when the interval
+   * ends, and at each sweep.
    */
-  private volatile boolean isFull;
+  private volatile int requestsToWake;
 
   private volatile LongConsumer onEntryApplied = index -> {};
 
@@ -92,6 +93,7 @@ public final class GroupCommit implements BatchListener {
    * @param incarnation drawn again for each process
    * @param scheduler one thread, for all that is decided here
    * @param responder where requests are told how they ended: making a response takes time
+   * @param throttledPeriods how often a CPU limit has stopped this node so far
    * @param admission asked before a request of a caller is taken
    */
   public GroupCommit(
@@ -101,6 +103,7 @@ public final class GroupCommit implements BatchListener {
       Scheduler scheduler,
       Executor responder,
       TimeSource time,
+      LongSupplier throttledPeriods,
       AdmissionControl admission,
       BatchObserver observer) {
     this.settings = settings;
@@ -113,17 +116,13 @@ public final class GroupCommit implements BatchListener {
     this.self = new FairQuota(MAX_OF_SELF, settings.maxPendingBytes());
     this.backpressure = new ApplyBackpressure(time);
     this.cpuWait = new CpuWait(time);
-    this.entryInterval = new EntryInterval(time);
-    this.sizeLimit =
-        new BatchSizeLimit(
-            settings.maxCommands(),
-            backpressure::isActive,
-            () -> Math.max(cpuWait.nanos(), entryInterval.nanosOfLeader() / 2));
-    this.own = new LocalBatchQueue(node, incarnation, sizeLimit, observer, this::fail);
+    this.controller =
+        new BatchController(
+            settings, scheduler, time, throttledPeriods, backpressure::isActive, this::run);
+    this.own = new LocalBatchQueue(node, incarnation, controller, observer, this::fail);
     this.others = new ForwardedBatchQueue(settings);
     this.submitter =
-        new BatchSubmitter(
-            settings, scheduler, time, own, others, cpuWait, entryInterval, this::run);
+        new BatchSubmitter(settings, scheduler, time, own, others, controller, this::run);
   }
 
   /**
@@ -164,8 +163,8 @@ public final class GroupCommit implements BatchListener {
     return cpuWait;
   }
 
-  public EntryInterval entryInterval() {
-    return entryInterval;
+  public BatchController controller() {
+    return controller;
   }
 
   /** Requests of callers that wait for their outcome. */
@@ -205,7 +204,7 @@ public final class GroupCommit implements BatchListener {
 
   /** Whether a caller has enough requests here to fill the next few batches. */
   boolean hasBacklog(Object caller) {
-    return callers.requestsOf(caller) >= BACKLOG_BATCHES * sizeLimit.requests();
+    return callers.requestsOf(caller) >= BACKLOG_BATCHES * controller.targetSize();
   }
 
   /** The largest request that is taken. */
@@ -227,7 +226,7 @@ public final class GroupCommit implements BatchListener {
     }
     if (!admitted.isEmpty()) {
       inbox.add(admitted);
-      if (!isFull) {
+      if (callers.requests() >= requestsToWake) {
         wake();
       }
     }
@@ -279,7 +278,7 @@ public final class GroupCommit implements BatchListener {
 
   private void run() {
     woken.set(false);
-    isFull = false;
+    requestsToWake = 0;
     // Requests that came without waking were held together with those that are answered now.
     int heldBefore = inbox.isEmpty() ? 0 : callers.requests();
     try {
@@ -288,7 +287,11 @@ public final class GroupCommit implements BatchListener {
       if (!stopped) {
         boolean isBehind = answering.get() >= MOST_ANSWERING;
         submitter.propose(Math.max(heldBefore, callers.requests()), isBehind);
-        isFull = isBehind || submitter.isFull();
+        if (isBehind || submitter.isFull()) {
+          requestsToWake = Integer.MAX_VALUE;
+        } else if (own.hasWork() && submitter.awaitsInterval()) {
+          requestsToWake = controller.targetSize();
+        }
       }
     } finally {
       // Also after an exception: then this is what goes on.
@@ -302,7 +305,7 @@ public final class GroupCommit implements BatchListener {
         call.forEach(pending -> fail(pending, RequestFailure.SHUTTING_DOWN));
       } else {
         call.forEach(own::add);
-        submitter.arrived(call.size());
+        controller.callArrived();
       }
     }
     if (stopped) {
@@ -338,7 +341,7 @@ public final class GroupCommit implements BatchListener {
       CommandOutcome outcome = outcomes.get(i);
       tell(pending, () -> pending.completed(outcome));
     }
-    sizeLimit.answered(waiting.size(), time.nanos() - start);
+    controller.answered(waiting.size(), time.nanos() - start);
     if (answering.getAndDecrement() == MOST_ANSWERING) {
       wake();
     }

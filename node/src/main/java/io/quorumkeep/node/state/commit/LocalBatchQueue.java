@@ -23,7 +23,7 @@ final class LocalBatchQueue {
   private final BatchObserver observer;
   private final BiConsumer<PendingRequest, RequestFailure> fail;
 
-  private final BatchSizeLimit sizeLimit;
+  private final BatchController controller;
   private final FairQueue open = new FairQueue();
   private final Deque<LocalBatch> again = new ArrayDeque<>();
   private final SortedMap<Long, LocalBatch> awaiting = new TreeMap<>();
@@ -37,14 +37,14 @@ final class LocalBatchQueue {
   LocalBatchQueue(
       String node,
       long incarnation,
-      BatchSizeLimit sizeLimit,
+      BatchController controller,
       BatchObserver observer,
       BiConsumer<PendingRequest, RequestFailure> fail) {
     this.node = node;
     this.incarnation = incarnation;
     this.observer = observer;
     this.fail = fail;
-    this.sizeLimit = sizeLimit;
+    this.controller = controller;
   }
 
   /** Takes a request into the open batch. */
@@ -59,7 +59,7 @@ final class LocalBatchQueue {
 
   /** Whether the next batch could take no more requests. */
   boolean fillsBatch() {
-    return !again.isEmpty() || open.size() >= sizeLimit.requests(open.size());
+    return !again.isEmpty() || open.size() >= controller.size(open.size());
   }
 
   /** Whether there is something to propose. */
@@ -97,7 +97,7 @@ final class LocalBatchQueue {
   private @Nullable LocalBatch closeOpen(int maxBytes, long nowNanos) {
     BatchWriter writer = newBatch(maxBytes);
     List<PendingRequest> commands = new ArrayList<>();
-    int limit = sizeLimit.requests(open.size());
+    int limit = controller.size(open.size());
     while (!open.isEmpty() && commands.size() < limit) {
       PendingRequest next = open.next();
       boolean late = next.isLate(nowNanos);

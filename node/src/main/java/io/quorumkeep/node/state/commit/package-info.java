@@ -12,7 +12,8 @@
  *
  * <p><b>Rounds are few and full.</b> A round of the log has a fixed cost on every member: appends,
  * fsyncs and hand-overs between threads. So a node has only one batch in flight, and none while it
- * is behind with its responses.
+ * is behind with its responses. {@link io.quorumkeep.node.state.commit.BatchController} has the
+ * rules that delay a batch or limit its size.
  *
  * <p><b>A batch of unknown outcome is proposed again, and acts once.</b> The state knows which
  * batches of each process were applied ({@code BatchDeduplicator}), and skips a second copy. A

@@ -112,6 +112,7 @@ class ErasureCoordinatorTest {
             scheduler,
             Runnable::run,
             scheduler,
+            () -> 0,
             () -> null,
             BatchObserver.NONE);
     return new ErasureCoordinator(

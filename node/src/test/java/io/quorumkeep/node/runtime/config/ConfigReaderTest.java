@@ -101,6 +101,7 @@ class ConfigReaderTest {
       limits:
         maxBatchCommands: 1
         maxBatchesInFlight: 3
+        maxBatchDelay: 0ms
         maxPendingCommands: 4
         requestTimeout: 5s
         maxMessageBytes: 65536
@@ -182,6 +183,7 @@ class ConfigReaderTest {
             new NodeConfig.Limits(
                 1024,
                 1,
+                Duration.ofMillis(180),
                 16384,
                 Duration.ofSeconds(10),
                 262144,
@@ -275,6 +277,7 @@ class ConfigReaderTest {
                 new NodeConfig.Limits(
                     1,
                     3,
+                    Duration.ZERO,
                     4,
                     Duration.ofSeconds(5),
                     65536,

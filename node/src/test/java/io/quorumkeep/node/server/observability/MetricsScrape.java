@@ -59,6 +59,7 @@ record MetricsScrape(Map<String, Family> families) {
     metrics.watchClock("node-2", () -> 0.5);
     metrics.watchErasure(MetricsScrape::erasure);
     metrics.watchDiskScrub(() -> Duration.ofSeconds(3));
+    metrics.watchBatchDelay(() -> Duration.ofMillis(3));
     metrics.watchCpuWait(() -> Duration.ofMillis(3));
     metrics.watchRowScrub(() -> Duration.ofSeconds(3));
     metrics.watchOffsite(

@@ -14,7 +14,6 @@ import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.runtime.time.ManualScheduler;
 import io.quorumkeep.node.state.codec.LogCodec;
 import io.quorumkeep.raft.LogPosition;
-import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.RaftStatus;
@@ -44,9 +43,14 @@ public final class CommitFixture {
   @Nullable RequestFailure admission;
   boolean mayTellTime = true;
   Executor responder = Runnable::run;
+  long throttledPeriods;
   private long requests;
 
   public CommitFixture(int maxCommands, int maxPending) {
+    this(maxCommands, maxPending, Duration.ofMillis(50));
+  }
+
+  CommitFixture(int maxCommands, int maxPending, Duration maxDelay) {
     settings =
         new BatchSettings(
             maxCommands,
@@ -54,7 +58,8 @@ public final class CommitFixture {
             1,
             maxPending,
             Duration.ofSeconds(10),
-            Duration.ofSeconds(2));
+            Duration.ofSeconds(2),
+            maxDelay);
     commit =
         new GroupCommit(
             SELF.value(),
@@ -63,6 +68,7 @@ public final class CommitFixture {
             scheduler,
             task -> responder.execute(task),
             scheduler,
+            () -> throttledPeriods,
             () -> admission,
             BatchObserver.NONE);
     commit.start(log, channel, () -> mayTellTime ? scheduler.now() : null);
@@ -72,9 +78,7 @@ public final class CommitFixture {
   CommitFixture warm() {
     var unused = submit(CALLER, 10, settings.maxPending() / 2);
     runFor(Duration.ofSeconds(1));
-    // One more ends the round in which a batch would wait for these callers.
-    var unusedLast = submit(CALLER, 10);
-    runFor(Duration.ofSeconds(1));
+
     log.entries.clear();
     return this;
   }
@@ -160,7 +164,6 @@ public final class CommitFixture {
     public @Nullable PeerId leader = SELF;
     long term = 1;
     int announcements;
-    List<Peer> members = List.of();
 
     /** Whether an entry is applied a millisecond after it was proposed; else it waits forever. */
     boolean applies = true;
@@ -225,7 +228,7 @@ public final class CommitFixture {
 
     @Override
     public RaftStatus status() {
-      return new RaftStatus(SELF, leader, term, 0, 0, members);
+      return new RaftStatus(SELF, leader, term, 0, 0, List.of());
     }
   }
 }

@@ -24,24 +24,16 @@ class CpuWaitTest {
   void givenOneLongPause_whenATimerIsSecondsLate_thenItCountsLittle() {
     timersFire(1, Duration.ofSeconds(30));
 
-    assertThat(Duration.ofNanos(wait.nanos()).toMillis()).isEqualTo(6);
+    assertThat(wait.ofThisNode().toMillis()).isEqualTo(6);
   }
 
   @Test
   void givenAThrottledNode_whenItsLoadEnds_thenTheShortageIsForgotten() {
     timersFire(40, Duration.ofMillis(30));
-    assertThat(Duration.ofNanos(wait.nanos()).toMillis()).isEqualTo(29);
+    assertThat(wait.ofThisNode().toMillis()).isEqualTo(29);
 
-    time.runFor(RecentEstimate.EXPIRY);
+    time.runFor(CpuWait.EXPIRY);
 
-    assertThat(wait.nanos()).isZero();
-  }
-
-  @Test
-  void givenOthersReportALongWait_whenAsked_thenItIsBoundedAndNotReportedBack() {
-    wait.setOfOthers(Duration.ofHours(1));
-
-    assertThat(wait.nanos()).isEqualTo(CpuWait.MAX.toNanos());
     assertThat(wait.ofThisNode()).isZero();
   }
 }

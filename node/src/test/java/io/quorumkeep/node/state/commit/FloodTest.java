@@ -23,24 +23,24 @@ class FloodTest {
 
   @Test
   void givenSlowResponses_whenMuchIsWaiting_thenBatchesShrinkUntilResponsesAreFastAgain() {
-    BatchSizeLimit limit = new BatchSizeLimit(1_024, () -> false, () -> 0);
+    BatchController limit = node.commit.controller();
 
-    assertThat(limit.requests(256)).as("at first").isEqualTo(BatchSizeLimit.THROTTLED_REQUESTS);
+    assertThat(limit.size(256)).as("at first").isEqualTo(BatchController.MIN_SIZE);
 
     answer(limit, Duration.ofNanos(400_000));
-    assertThat(limit.requests(256)).isEqualTo(49);
+    assertThat(limit.size(256)).isEqualTo(49);
 
     answer(limit, Duration.ofNanos(60_000));
-    assertThat(limit.requests(5_000)).isEqualTo(BatchSizeLimit.MIN_REQUESTS);
-    assertThat(limit.requests(256)).isGreaterThanOrEqualTo(256);
+    assertThat(limit.size(5_000)).isEqualTo(BatchController.EFFICIENT_SIZE);
+    assertThat(limit.size(256)).isGreaterThanOrEqualTo(256);
 
     answer(limit, Duration.ofNanos(2_000));
-    assertThat(limit.requests(5_000)).isEqualTo(1_024);
+    assertThat(limit.size(5_000)).isEqualTo(1_024);
   }
 
-  private static void answer(BatchSizeLimit limit, Duration each) {
+  private static void answer(BatchController limit, Duration each) {
     for (int i = 0; i < 30; i++) {
-      int requests = limit.requests(5_000);
+      int requests = limit.size(5_000);
       limit.answered(requests, requests * each.toNanos());
     }
   }
@@ -55,14 +55,14 @@ class FloodTest {
 
     node.runFor(Duration.ofMillis(2));
 
-    assertThat(node.log.commandsOf(0)).hasSize(BatchSizeLimit.THROTTLED_REQUESTS);
+    assertThat(node.log.commandsOf(0)).hasSize(BatchController.MIN_SIZE);
     assertThat(quiet.outcome).isNotNull();
     node.runFor(ApplyBackpressure.HOLD.multipliedBy(2));
     assertThat(flood).allMatch(told -> told.outcome != null);
     int next = node.log.entries.size();
     var unused = node.submit(FLOODER, 10, 4_000);
     node.runFor(Duration.ofMillis(5));
-    assertThat(node.log.commandsOf(next)).hasSizeGreaterThan(BatchSizeLimit.MIN_REQUESTS);
+    assertThat(node.log.commandsOf(next)).hasSizeGreaterThan(BatchController.EFFICIENT_SIZE);
   }
 
   @Test
