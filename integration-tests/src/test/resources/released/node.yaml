@@ -65,6 +65,7 @@ audit:
     topic: audit
     properties: {security.protocol: SSL, ssl.keystore.password: "0123456"}
     createTopic: {replicas: 5, minInSyncReplicas: 3}
+    publishFromFollower: false
   file: {path: data/audit.ndjson, maxBytes: 1000000, maxFiles: 7}
   outboxMaxRecords: 1000
   retention: 2h

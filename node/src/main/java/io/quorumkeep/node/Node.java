@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node;
 
+import com.google.protobuf.ByteString;
 import io.quorumkeep.common.DaemonThreads;
 import io.quorumkeep.node.api.ApiGateway;
 import io.quorumkeep.node.api.PayloadLimits;
@@ -47,6 +48,7 @@ import io.quorumkeep.node.server.setup.HttpApiFactory;
 import io.quorumkeep.node.server.setup.KmipServerFactory;
 import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.NodeSetupReader;
+import io.quorumkeep.node.server.setup.PublisherLease;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.server.setup.ResourceStack;
@@ -66,6 +68,7 @@ import io.quorumkeep.node.transport.http.HttpApiServer;
 import io.quorumkeep.node.transport.kmip.KmipServer;
 import io.quorumkeep.node.transport.trace.TraceExporter;
 import io.quorumkeep.raft.HaltPolicy;
+import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.config.RaftSettings;
@@ -77,8 +80,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -161,10 +167,12 @@ public final class Node implements AutoCloseable {
             replica.stateMachine(),
             replica.confirmations(),
             replica.commands(),
+            replica.raft(),
+            context.time(),
             auditMetrics);
     stream.set(resources.add(audit));
     context.halt().onFault(audit::fence);
-    audit.role(leads(), replica.raft().log().status().term());
+    audit.role(leads());
     this.checkpoints = CheckpointExporter.start(config.audit(), replica.store(), this::leads);
     checkpoints.forEach(resources::add);
 
@@ -236,7 +244,11 @@ public final class Node implements AutoCloseable {
             (machine, handlers) ->
                 resources.add(
                     RatisNode.start(
-                        raft, machine, handlers, halt, AuditTrailEvidence.of(config, store))),
+                        raft,
+                        machine,
+                        withLease(handlers, stream),
+                        halt,
+                        AuditTrailEvidence.of(config, store))),
             store,
             keyring,
             root.shares(),
@@ -251,7 +263,7 @@ public final class Node implements AutoCloseable {
     ReplicaListeners listeners =
         new ReplicaListeners(
             metrics.batches()::closed,
-            (role, term) -> role(stream.get(), role, term),
+            (role, term) -> role(stream.get(), role),
             () -> applied(stream.get()),
             () -> halt.halt("being a member of the cluster", disk.retire()),
             context.quarantine()::delete);
@@ -490,11 +502,24 @@ public final class Node implements AutoCloseable {
         failure -> keyring.lockUntilRestart(failure + " on this node"));
   }
 
-  private static void role(
-      @Nullable AuditExportRunner stream, ReplicatedStateMachine.Role role, long term) {
+  private static void role(@Nullable AuditExportRunner stream, ReplicatedStateMachine.Role role) {
     if (stream != null) {
-      stream.role(role == ReplicatedStateMachine.Role.LEADER, term);
+      stream.role(role == ReplicatedStateMachine.Role.LEADER);
     }
+  }
+
+  private static Map<String, PeerChannel.Handler> withLease(
+      Map<String, PeerChannel.Handler> handlers,
+      AtomicReference<@Nullable AuditExportRunner> stream) {
+    Map<String, PeerChannel.Handler> all = new LinkedHashMap<>(handlers);
+    all.put(
+        PublisherLease.METHOD,
+        (caller, offer) -> {
+          AuditExportRunner running = stream.get();
+          return CompletableFuture.completedFuture(
+              running == null ? ByteString.EMPTY : running.onOffer(caller, offer));
+        });
+    return all;
   }
 
   private static AuditRetention retention(

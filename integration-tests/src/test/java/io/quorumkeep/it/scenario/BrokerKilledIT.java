@@ -14,7 +14,9 @@ import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.it.kafka.SharedBroker;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,6 +42,7 @@ class BrokerKilledIT {
           RetrievalLoad.start(List.of(patient, patient, patient), List.of(KEY))) {
         await().atMost(ChaosInvariants.TIMEOUT).until(() -> traffic.released() > 200);
 
+        traffic.throttleDuring(() -> freezeThePublishingFollower(cluster));
         broker.kill();
         traffic.awaitMore(200);
         NodeProcess leader = cluster.leader();
@@ -59,5 +62,30 @@ class BrokerKilledIT {
       assertThat(published.records()).isEqualTo(published.lastSequence());
       ChaosInvariants.replicasAreEqual(cluster);
     }
+  }
+
+  /** It wakes up with an open producer, after the leader has taken the job back. */
+  private static void freezeThePublishingFollower(LocalCluster cluster) {
+    NodeProcess follower = awaitPublisherOtherThan(cluster, cluster.leader());
+    follower.pause();
+    var unused = awaitPublisherOtherThan(cluster, follower);
+    follower.resume();
+    LocalCluster.awaitReady(follower);
+  }
+
+  private static NodeProcess awaitPublisherOtherThan(LocalCluster cluster, NodeProcess other) {
+    List<NodeProcess> nodes = cluster.nodes().stream().filter(node -> !node.equals(other)).toList();
+    String metric = "quorumkeep_audit_published_total";
+    List<Double> before = nodes.stream().map(node -> node.metric(metric)).toList();
+    return await("a publisher")
+        .atMost(ChaosInvariants.TIMEOUT.multipliedBy(2))
+        .pollInterval(Duration.ofSeconds(1))
+        .until(
+            () ->
+                nodes.stream()
+                    .filter(node -> node.metric(metric) > before.get(nodes.indexOf(node)))
+                    .findAny(),
+            Optional::isPresent)
+        .orElseThrow();
   }
 }

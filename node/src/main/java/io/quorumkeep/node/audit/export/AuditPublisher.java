@@ -81,7 +81,7 @@ public final class AuditPublisher {
     this.cursor = new CursorReportThrottle(cursor, drive, outbox::reported);
   }
 
-  /** Begins to publish, from whatever the sink holds by then: this node leads in {@code term}. */
+  /** Begins to publish, from whatever the sink holds by then. The term is only for the log. */
   public void start(long term) {
     started = true;
     executor.execute(

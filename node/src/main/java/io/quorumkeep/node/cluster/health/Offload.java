@@ -2,8 +2,8 @@
 package io.quorumkeep.node.cluster.health;
 
 /**
- * For which callers load balancers should avoid the leader. It also replicates and publishes every
- * use, so with an equal share of the callers it limits the whole cluster.
+ * For which callers load balancers should avoid the leader. It also replicates every use, so with
+ * an equal share of the callers it limits the whole cluster.
  */
 public enum Offload {
   /** With fewer others, each would get so many single calls that it became the limit instead. */

@@ -258,7 +258,8 @@ public final class ConfigReader {
         section.text("bootstrapServers", TextPattern.SERVERS),
         section.text("topic", TOPIC, TextPattern.TOPIC),
         clientProperties(section),
-        section.optionalSection("createTopic", ConfigReader::newTopic));
+        section.optionalSection("createTopic", ConfigReader::newTopic),
+        section.flag("publishFromFollower", true));
   }
 
   /** Only what says how to reach the brokers: the promises of the audit stream rest on the rest. */

@@ -233,7 +233,8 @@ public record NodeConfig(
       String bootstrapServers,
       String topic,
       Map<String, String> properties,
-      @Nullable NewTopic createTopic) {
+      @Nullable NewTopic createTopic,
+      boolean publishFromFollower) {
     public Kafka {
       properties = Collections.unmodifiableMap(new TreeMap<>(properties));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.setup;
 
+import com.google.protobuf.ByteString;
 import io.quorumkeep.node.audit.export.AuditChainId;
 import io.quorumkeep.node.audit.export.AuditJsonEncoder;
 import io.quorumkeep.node.audit.export.AuditPublisher;
@@ -13,12 +14,18 @@ import io.quorumkeep.node.audit.export.kafka.KafkaAuditSink;
 import io.quorumkeep.node.audit.export.kafka.KafkaSinkSettings;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.runtime.config.NodeConfig;
+import io.quorumkeep.node.runtime.time.PollingLoop;
 import io.quorumkeep.node.runtime.time.ThreadScheduler;
+import io.quorumkeep.node.runtime.time.TimeSource;
+import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.JcaSha256;
 import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.node.state.commit.confirm.Confirmations;
 import io.quorumkeep.node.state.machine.ClusterStateMachine;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.RaftNode;
+import io.quorumkeep.raft.ReplicatedLog;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
@@ -29,9 +36,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the publisher of audit records on the leader, to a topic or to a file of that node. It
- * begins when the cluster has an id, which names the chain. A new leader's file first catches up
- * from its own end, so the leader's file is always complete.
+ * Runs the publisher of audit records, to a topic or to a file of this node. It begins when the
+ * cluster has an id, which names the chain. A new leader's file first catches up from its own end,
+ * so the leader's file is always complete. Restores rely on that, so only a topic has a {@link
+ * PublisherLease}.
  */
 public final class AuditExportRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AuditExportRunner.class);
@@ -48,11 +56,16 @@ public final class AuditExportRunner implements AutoCloseable {
   private final Confirmations confirmations;
   private final InternalCommands commands;
   private final PublisherListener listener;
+  private final ReplicatedLog log;
+  private final PublisherLease lease;
+
+  /** The publisher's thread blocks while the brokers are silent. */
+  private final ThreadScheduler leaseThread = new ThreadScheduler("publisher-lease");
+
   private final ThreadScheduler thread = new ThreadScheduler("publisher");
   private volatile @Nullable AuditPublisher publisher;
-  private volatile boolean leads;
-  private volatile long term;
-  private boolean closed;
+  private volatile boolean publishes;
+  private volatile boolean closed;
 
   public AuditExportRunner(
       NodeConfig config,
@@ -60,6 +73,8 @@ public final class AuditExportRunner implements AutoCloseable {
       ClusterStateMachine state,
       Confirmations confirmations,
       InternalCommands commands,
+      RaftNode raft,
+      TimeSource time,
       PublisherListener listener) {
     this.config = config;
     this.store = store;
@@ -67,6 +82,37 @@ public final class AuditExportRunner implements AutoCloseable {
     this.confirmations = confirmations;
     this.commands = commands;
     this.listener = listener;
+    this.log = raft.log();
+    NodeConfig.Kafka kafka = config.audit().kafka();
+    String destination =
+        kafka != null && kafka.publishFromFollower()
+            ? kafka.bootstrapServers() + "/" + kafka.topic()
+            : "";
+    this.lease =
+        new PublisherLease(
+            new PublisherLease.Dependencies(
+                ByteString.copyFromUtf8(destination),
+                config.audit().outboxMaxRecords(),
+                log::status,
+                this::progress,
+                raft.channel(),
+                this::setPublishing),
+            time);
+    if (!destination.isEmpty()) {
+      new PollingLoop(leaseThread, PublisherLease.RENEWAL).start(lease::tick);
+    }
+  }
+
+  private PublisherLease.Progress progress() {
+    ClusterFacts facts = state.facts();
+    return new PublisherLease.Progress(facts.auditHead().sequence(), facts.publishedSequence());
+  }
+
+  /** Answers {@link PublisherLease#METHOD}. */
+  public ByteString onOffer(PeerId caller, ByteString destination) {
+    return closed || !confirmations.problem().isEmpty()
+        ? ByteString.EMPTY
+        : lease.onOffer(caller, destination);
   }
 
   /** An entry was applied or confirmed. Cheap. */
@@ -86,15 +132,19 @@ public final class AuditExportRunner implements AutoCloseable {
   }
 
   /** This node became, or ceased to be, the leader. */
-  public synchronized void role(boolean leader, long inTerm) {
-    leads = leader && !closed;
-    term = inTerm;
+  public void role(boolean leader) {
+    lease.role(leader);
+  }
+
+  private synchronized void setPublishing(boolean wanted) {
+    publishes = wanted && !closed;
+    state.recentRecords().setEnabled(publishes);
     AuditPublisher running = publisher;
     if (running == null) {
       return;
     }
-    if (leads) {
-      running.start(inTerm);
+    if (publishes) {
+      running.start(log.status().term());
     } else {
       var unused = running.stop();
     }
@@ -103,7 +153,7 @@ public final class AuditExportRunner implements AutoCloseable {
   /** Stops publishing for good, without waiting for the sink. */
   public synchronized void fence() {
     closed = true;
-    role(/* leader= */ false, term);
+    setPublishing(false);
   }
 
   private synchronized void create() {
@@ -128,8 +178,8 @@ public final class AuditExportRunner implements AutoCloseable {
             this::advance,
             listener);
     publisher = made;
-    if (leads) {
-      made.start(term);
+    if (publishes) {
+      made.start(log.status().term());
     }
   }
 
@@ -160,7 +210,7 @@ public final class AuditExportRunner implements AutoCloseable {
   }
 
   private void advance(long sequence) {
-    if (!leads) {
+    if (!publishes) {
       return;
     }
     var unused =
@@ -175,6 +225,7 @@ public final class AuditExportRunner implements AutoCloseable {
 
   @Override
   public void close() {
+    leaseThread.close();
     AuditPublisher running;
     synchronized (this) {
       closed = true;

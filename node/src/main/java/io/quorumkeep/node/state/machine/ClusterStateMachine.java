@@ -241,7 +241,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     return offsite;
   }
 
-  /** Empty unless this node leads. From any thread. */
+  /** Empty unless this node publishes. From any thread. */
   public RecentAuditRecords recentRecords() {
     return recentRecords;
   }

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands audit records from the leader's apply thread to its publisher, with their chain heads, so
- * that it need not decode and hash them again. What is not here is read from the store.
+ * Hands audit records from the apply thread to the publisher, with their chain heads, so that it
+ * need not decode and hash them again. What is not here is read from the store.
  */
 public final class RecentAuditRecords {
 

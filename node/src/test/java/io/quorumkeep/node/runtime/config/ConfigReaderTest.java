@@ -88,6 +88,7 @@ class ConfigReaderTest {
           topic: audit
           properties: {security.protocol: SSL, ssl.endpoint.identification.algorithm: https}
           createTopic: {replicas: 5, minInSyncReplicas: 3}
+          publishFromFollower: false
         outboxMaxRecords: 1000
         retention: 2h
         retentionMaxRecords: 100000
@@ -259,7 +260,8 @@ class ConfigReaderTest {
                             "SSL",
                             "ssl.endpoint.identification.algorithm",
                             "https"),
-                        new NodeConfig.NewTopic(5, 3)),
+                        new NodeConfig.NewTopic(5, 3),
+                        false),
                     new NodeConfig.AuditFile(
                         Path.of("/var/lib/quorumkeep/audit.ndjson"), 1L << 30, 30),
                     1000,
@@ -333,7 +335,8 @@ class ConfigReaderTest {
                 "k:9092",
                 "quorumkeep.audit.v1",
                 Map.of("security.protocol", "SSL"),
-                new NodeConfig.NewTopic(2, 2)));
+                new NodeConfig.NewTopic(2, 2),
+                true));
     assertThat(config.dataDirectory()).isEqualTo(directory.resolve("elsewhere"));
     assertThat(config.cluster().name()).isEqualTo("quorumkeep");
   }
