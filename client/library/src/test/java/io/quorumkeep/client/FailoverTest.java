@@ -247,6 +247,21 @@ class FailoverTest {
     }
   }
 
+  @Test
+  void givenOnlyOneConnection_whenEveryAttemptFails_thenItIsReplacedAtMostEveryFiveSeconds() {
+    FakeNode balancer = cluster.node(0).refuse("RetrieveKey", FakeErrors.noLeader());
+    long began = System.nanoTime();
+
+    try (QuorumkeepClient client =
+        cluster.client().nodes(balancer.address()).maxAttempts(5).build()) {
+      assertThatThrownBy(() -> client.retrieve(CARD))
+          .isInstanceOf(QuorumkeepException.Unavailable.class);
+    }
+
+    int seconds = (int) Duration.ofNanos(System.nanoTime() - began).toSeconds();
+    assertThat(balancer.connections()).isLessThanOrEqualTo(2 + seconds / 5);
+  }
+
   private QuorumkeepClient discoveringClient() {
     return cluster
         .client()

@@ -16,7 +16,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +42,14 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
   /** While the whole cluster is down, its clients should not add many handshakes. */
   private static final long REPLACEMENT_NANOS = Duration.ofSeconds(5).toNanos();
 
+  /** A load balancer may send one of them to the frozen node again. */
+  private static final int REPLACEMENTS = 2;
+
   private final Helper helper;
+
+  /** New connections to the only given address. The first to be ready replaces the present one. */
+  private final List<Connection> replacements = new CopyOnWriteArrayList<>();
+
   private final Map<InetSocketAddress, Connection> connections = new LinkedHashMap<>();
   private @Nullable GrpcTransport transport;
   private volatile long maintainedNanos = System.nanoTime();
@@ -90,6 +100,7 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
 
   @Override
   public void shutdown() {
+    closeReplacements();
     connections.values().forEach(Connection::close);
     connections.clear();
   }
@@ -110,14 +121,57 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
         .getSynchronizationContext()
         .execute(
             () -> {
-              if (readyAndGiven().equals(List.of(address))) {
-                Connection old = Objects.requireNonNull(connections.get(address));
-                connections.put(address, connect(old.subchannel.getAddresses()));
-                publish();
-                replacedNanos = System.nanoTime();
-                old.close();
+              if (mayReplace(System.nanoTime()) && readyAndGiven().equals(List.of(address))) {
+                openReplacements(Objects.requireNonNull(connections.get(address)));
               }
             });
+  }
+
+  private boolean mayReplace(long now) {
+    return replacements.isEmpty() && now - replacedNanos >= REPLACEMENT_NANOS;
+  }
+
+  private void openReplacements(Connection present) {
+    List<Connection> opened =
+        Stream.generate(() -> connect(present.subchannel.getAddresses()))
+            .limit(REPLACEMENTS)
+            .toList();
+    replacements.addAll(opened);
+    var unused =
+        helper
+            .getSynchronizationContext()
+            .schedule(
+                () -> opened.forEach(this::abandon),
+                REPLACEMENT_NANOS,
+                TimeUnit.NANOSECONDS,
+                helper.getScheduledExecutorService());
+  }
+
+  private void abandon(Connection replacement) {
+    if (replacements.contains(replacement)) {
+      replacedNanos = System.nanoTime();
+      replacements.remove(replacement);
+      replacement.close();
+      publish();
+    }
+  }
+
+  private void switchTo(Connection replacement) {
+    Connection old =
+        connections.replace(
+            (InetSocketAddress) replacement.subchannel.getAddresses().getAddresses().get(0),
+            replacement);
+    // It does not count as ready yet, so the selector forgets the node that was behind the address.
+    publish();
+    replacedNanos = System.nanoTime();
+    replacements.remove(replacement);
+    closeReplacements();
+    Objects.requireNonNullElse(old, replacement).close();
+  }
+
+  private void closeReplacements() {
+    replacements.forEach(Connection::close);
+    replacements.clear();
   }
 
   private List<InetSocketAddress> readyAndGiven() {
@@ -183,6 +237,11 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
         return;
       }
       ConnectivityState state = info.getState();
+      if (state == ConnectivityState.TRANSIENT_FAILURE) {
+        abandon(this);
+      } else if (state == ConnectivityState.READY && replacements.contains(this)) {
+        switchTo(this);
+      }
       isReady = state == ConnectivityState.READY;
       if (isReady) {
         wasReady = true;
@@ -270,7 +329,7 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
           && node.hasFailedLately(now)
           && owner.selector().members().given().size() == 1
           && given.equals(List.of(node.address()))
-          && now - replacedNanos >= REPLACEMENT_NANOS;
+          && (!replacements.isEmpty() || mayReplace(now));
     }
   }
 
