@@ -69,7 +69,9 @@ final class ScalingLoad implements AutoCloseable {
         spent < maxSeconds * cluster.size() && compiling > IDLE_COMPILERS;
         spent += STEP_SECONDS) {
       double before = cluster.compilerSeconds();
-      run(callers, STEP_SECONDS);
+      // A few callers make many entries, whose code needs compiling too.
+      run(cluster.size(), STEP_SECONDS / 2);
+      run(callers, STEP_SECONDS / 2);
       compiling = (cluster.compilerSeconds() - before) / cluster.size() / STEP_SECONDS;
       out.accept(
           String.format(

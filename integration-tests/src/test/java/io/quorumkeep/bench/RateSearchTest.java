@@ -3,7 +3,9 @@ package io.quorumkeep.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,5 +26,12 @@ class RateSearchTest {
     IntStream.range(0, 10).forEach(trial -> search.record(passes));
 
     assertThat(search.capacity()).isNaN();
+  }
+
+  @Test
+  void givenUnluckyTrials_whenALowerRatePassesLast_thenTheHighestCounts() {
+    List.of(true, false, false, false, true).forEach(search::record);
+
+    assertThat(search.capacity()).isEqualTo(1_000);
   }
 }
