@@ -3,6 +3,7 @@ package io.quorumkeep.node.runtime.time;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,9 +43,11 @@ public final class CgroupThrottling {
         }
       }
       return sum;
-    } catch (IOException | NumberFormatException e) {
+    } catch (IOException | NumberFormatException | InvalidPathException e) {
       if (!hasWarned) {
-        LOG.warn("cannot read this process's cgroup, so batching will not adapt to a CPU limit", e);
+        LOG.warn(
+            "cannot read this process's cgroup, so batching will not adapt to a CPU limit: {}",
+            e.getClass().getSimpleName());
       }
       hasWarned = true;
       return 0;

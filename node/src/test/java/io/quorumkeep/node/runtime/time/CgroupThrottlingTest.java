@@ -53,4 +53,12 @@ class CgroupThrottlingTest {
 
     assertThat(new CgroupThrottling(root).periods()).isZero();
   }
+
+  @Test
+  void givenGroupWhoseNameIsNoPathHere_whenAsked_thenTheProcessCountsAsUnlimited()
+      throws IOException {
+    write("proc/self/cgroup", "0::/a\0");
+
+    assertThat(new CgroupThrottling(root).periods()).isZero();
+  }
 }
