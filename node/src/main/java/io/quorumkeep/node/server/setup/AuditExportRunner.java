@@ -10,6 +10,7 @@ import io.quorumkeep.node.audit.export.FileAuditSink;
 import io.quorumkeep.node.audit.export.FileRotationLimits;
 import io.quorumkeep.node.audit.export.PublisherListener;
 import io.quorumkeep.node.audit.export.PublisherSettings;
+import io.quorumkeep.node.audit.export.SinkException;
 import io.quorumkeep.node.audit.export.kafka.KafkaAuditSink;
 import io.quorumkeep.node.audit.export.kafka.KafkaSinkSettings;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -96,11 +97,19 @@ public final class AuditExportRunner implements AutoCloseable {
                 log::status,
                 this::progress,
                 raft.channel(),
-                this::setPublishing),
+                this::setPublishing,
+                this::warnOf),
             time);
     if (!destination.isEmpty()) {
       new PollingLoop(leaseThread, PublisherLease.RENEWAL).start(lease::tick);
     }
+  }
+
+  private void warnOf(PeerId holder) {
+    listener.failed(
+        new SinkException(
+            SinkException.Kind.RETRYABLE, holder + " did not publish them in time", null),
+        1);
   }
 
   private PublisherLease.Progress progress() {

@@ -41,7 +41,7 @@ public final class PublisherLease {
   static final Duration MAX_LAG = Duration.ofSeconds(15);
 
   /** A voter that fell behind may have no route to the brokers, and each try delays records. */
-  static final Duration EXCLUSION = Duration.ofHours(1);
+  static final Duration EXCLUSION = Duration.ofMinutes(10);
 
   private static final Logger LOG = LoggerFactory.getLogger(PublisherLease.class);
   private static final ByteString ACCEPTED = ByteString.copyFrom(new byte[] {1});
@@ -73,6 +73,7 @@ public final class PublisherLease {
    * @param destination names the topic and its brokers; empty if only the leader may publish
    * @param backlogLimit at how many unpublished records the cluster refuses requests
    * @param publisher is told when to start and stop; must not block
+   * @param fellBehind is told of a holder that records wait for
    */
   record Dependencies(
       ByteString destination,
@@ -80,7 +81,8 @@ public final class PublisherLease {
       Supplier<RaftStatus> status,
       Supplier<Progress> progress,
       PeerChannel channel,
-      Consumer<Boolean> publisher) {}
+      Consumer<Boolean> publisher,
+      Consumer<PeerId> fellBehind) {}
 
   PublisherLease(Dependencies deps, TimeSource time) {
     this.deps = deps;
@@ -124,8 +126,12 @@ public final class PublisherLease {
     if (isLagging()) {
       if (current != null) {
         excludedAtNanos.put(current, time.nanos());
+        deps.fellBehind().accept(current);
+      } else if (hasPassed(MAX_LAG, expiryNanos)) {
+        // The leader does no better, so the brokers are at fault.
+        excludedAtNanos.clear();
       }
-      revoke("has fallen behind; see its log");
+      revoke("has fallen behind");
     } else if (current != null && (publishes || !candidates.contains(current))) {
       revoke("is no longer available");
     } else if (current != null) {

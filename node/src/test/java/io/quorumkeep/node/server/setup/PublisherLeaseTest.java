@@ -30,6 +30,7 @@ class PublisherLeaseTest {
   private final Set<Integer> withoutBrokers = new HashSet<>();
   private final Set<Integer> cutOff = new HashSet<>();
   private CompletableFuture<Void> delivery = CompletableFuture.completedFuture(null);
+  private final List<PeerId> blamed = new ArrayList<>();
   private int leader = 1;
   private long head;
   private long published;
@@ -50,7 +51,8 @@ class PublisherLeaseTest {
                                 call(n, peer.value().charAt(1) - '0', body),
                             isOn ->
                                 assertThat(isOn ? publishing.add(n) : publishing.remove(n))
-                                    .isTrue()),
+                                    .isTrue(),
+                            blamed::add),
                         time)));
     nodes.get(leader).role(true);
   }
@@ -124,13 +126,14 @@ class PublisherLeaseTest {
   }
 
   @Test
-  void givenFollowersWithoutBrokers_whenRecordsWait_thenEachIsTriedOnlyOnceInAnHour() {
+  void givenFollowersWithoutBrokers_whenRecordsWait_thenEachIsTriedOnlyRarely() {
     startAndHandOver();
 
     withoutBrokers.addAll(Set.of(2, 3));
 
     assertThat(publishersDuring(20)).containsExactly(2, 1);
-    assertThat(publishersDuring(3_500)).containsExactly(1, 3, 1);
+    assertThat(publishersDuring(500)).containsExactly(1, 3, 1);
+    assertThat(blamed).containsExactly(id(2), id(3));
     withoutBrokers.clear();
     assertThat(publishersDuring(200)).containsExactly(1, 2);
   }
@@ -144,6 +147,9 @@ class PublisherLeaseTest {
 
     assertThat(publishersDuring(5)).containsExactly(2, 1);
     assertThat(publishersDuring(200)).containsOnly(1);
+    withoutBrokers.clear();
+    cutOff.add(3);
+    assertThat(publishersDuring(70)).as("after the outage").containsExactly(1, 2);
   }
 
   @ParameterizedTest
@@ -160,5 +166,17 @@ class PublisherLeaseTest {
 
     assertThat(call(1, 5 - elected, ByteString.copyFromUtf8("a")).join()).isEmpty();
     assertThat(publishersDuring(29)).containsOnly(elected);
+  }
+
+  @Test
+  void givenResponseOnItsWay_whenTheLeaseIsRevoked_thenItIsNotRenewed() {
+    startAndHandOver();
+    delivery = new CompletableFuture<>();
+    assertThat(publishersDuring(1)).containsOnly(2);
+
+    nodes.get(1).role(true);
+    delivery.complete(null);
+
+    assertThat(publishing).contains(1);
   }
 }
