@@ -174,7 +174,8 @@ public final class Replica implements AutoCloseable {
     this.clocks =
         new ClockSkewMonitor(
             members::others, settings.maxClockOffset(), thread(ThreadRole.LEADER_FITNESS), time);
-    this.reports = new MemberReports(() -> isServing.getAsBoolean(), time);
+    this.reports =
+        new MemberReports(() -> isServing.getAsBoolean(), commit.controller()::ownInterval, time);
     this.elections = factory.newElectionMonitor(this::raft, clocks);
     this.sealing = SealArea.of(factory, members);
     this.formation = FormationArea.of(factory, members, this::raft);
@@ -241,6 +242,7 @@ public final class Replica implements AutoCloseable {
     PeerChannel comparing = comparator.exchange().piggybackOn(raft.channel());
     clocks.start(reports.piggybackOn(comparing));
     elections.start();
+    batching().follow(() -> reports.batchIntervalOf(raft.log().status().leader()));
     commit.start(raft.log(), comparing, clocks);
     areas.forEach(area -> area.start(raft));
     fitness.start(

@@ -5,13 +5,16 @@ import com.google.protobuf.ByteString;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.raft.PeerChannel;
 import io.quorumkeep.raft.PeerId;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the other members are ready to serve. Thread-safe.
+ * Whether the other members are ready to serve, and their batch intervals. Thread-safe.
  *
  * <p>A report is the body of the {@link ClockSkewMonitor}'s request, so it costs no message. Builds
  * before 0.4 send none, and ignore it.
@@ -19,17 +22,19 @@ import java.util.function.BooleanSupplier;
 public final class MemberReports {
   static final Duration EXPIRY = Duration.ofSeconds(5);
 
-  /**
-   * Release 0.4 requires two durations after the first byte. Zero makes it batch by its own load.
-   */
+  /** The readiness, a CPU wait that only release 0.4 sets, and the interval. */
   private static final int BYTES = 1 + 2 * Long.BYTES;
 
   private final BooleanSupplier isReady;
+  private final Supplier<Duration> batchInterval;
   private final TimeSource time;
-  private final Map<PeerId, Long> readyAtNanos = new ConcurrentHashMap<>();
+  private final Map<PeerId, Received> ready = new ConcurrentHashMap<>();
 
-  public MemberReports(BooleanSupplier isReady, TimeSource time) {
+  private record Received(Duration batchInterval, long atNanos) {}
+
+  public MemberReports(BooleanSupplier isReady, Supplier<Duration> batchInterval, TimeSource time) {
     this.isReady = isReady;
+    this.batchInterval = batchInterval;
     this.time = time;
   }
 
@@ -41,9 +46,10 @@ public final class MemberReports {
   /** Takes the body of a member's request. A later build may append fields to it. */
   public void receive(PeerId member, ByteString body) {
     if (body.size() >= BYTES && body.byteAt(0) != 0) {
-      readyAtNanos.put(member, time.nanos());
+      long interval = ByteBuffer.wrap(body.toByteArray()).getLong(BYTES - Long.BYTES);
+      ready.put(member, new Received(Duration.ofNanos(interval), time.nanos()));
     } else {
-      readyAtNanos.remove(member);
+      ready.remove(member);
     }
   }
 
@@ -52,17 +58,27 @@ public final class MemberReports {
    * it.
    */
   public String whyOffloaded(boolean isLeader, Offload callers) {
-    long now = time.nanos();
-    readyAtNanos.values().removeIf(at -> now - at >= EXPIRY.toNanos());
-    int others = readyAtNanos.size();
+    ready.values().removeIf(this::hasExpired);
+    int others = ready.size();
     return isLeader && others >= callers.minReadyOthers()
         ? "this node is the leader, and " + others + " other members are ready"
         : "";
   }
 
+  /** Zero without a recent report. */
+  public Duration batchIntervalOf(@Nullable PeerId member) {
+    Received report = member == null ? null : ready.get(member);
+    return report == null || hasExpired(report) ? Duration.ZERO : report.batchInterval();
+  }
+
+  private boolean hasExpired(Received report) {
+    return time.nanos() - report.atNanos() >= EXPIRY.toNanos();
+  }
+
   private ByteString report() {
     byte[] body = new byte[BYTES];
     body[0] = (byte) (isReady.getAsBoolean() ? 1 : 0);
+    ByteBuffer.wrap(body).putLong(BYTES - Long.BYTES, batchInterval.get().toNanos());
     return ByteString.copyFrom(body);
   }
 }

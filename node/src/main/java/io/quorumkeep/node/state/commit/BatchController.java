@@ -6,6 +6,7 @@ import io.quorumkeep.node.runtime.time.TimeSource;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Decides when the next batch leaves, and how large it may be. A log entry costs every member as
@@ -13,9 +14,9 @@ import java.util.function.LongSupplier;
  *
  * <ol>
  *   <li><b>Interval.</b> A node that exceeds its CPU limit is stopped until the next scheduler
- *       period. While that happens often, it sends one batch in each interval. Intervals begin at
- *       multiples of their length on the wall clock, so that the batches of all nodes reach the
- *       leader together. Clocks that differ only make more entries.
+ *       period. While that happens often, it sends one batch in each interval, and so do its
+ *       followers. Intervals begin at multiples of their length on the wall clock, so that the
+ *       batches of all nodes reach the leader together. Clocks that differ only make more entries.
  *   <li><b>Linger.</b> The leader briefly waits for as many nodes as had requests in its last
  *       entries.
  *   <li><b>Size.</b> A batch has no more requests than this node can answer in a few milliseconds,
@@ -69,6 +70,7 @@ public final class BatchController {
   private double pressure;
   private long sampledPeriods;
   private long sampledNanos;
+  private volatile Supplier<Duration> leaderInterval = () -> Duration.ZERO;
   private long leftAtMillis;
   private int calls;
   private int lastCalls;
@@ -107,8 +109,26 @@ public final class BatchController {
     this.sampledNanos = time.nanos();
   }
 
-  /** Zero unless this node is throttled. From any thread. */
-  public synchronized Duration interval() {
+  /**
+   * A leader does not delay forwarded batches, so only its followers can make its entries fewer.
+   */
+  public void follow(Supplier<Duration> intervalOfLeader) {
+    leaderInterval = intervalOfLeader;
+  }
+
+  /** Zero unless this node or its leader is throttled. From any thread. */
+  public Duration interval() {
+    long ofLeader =
+        Math.min(leaderInterval.get().toMillis(), LINGERS_PER_INTERVAL * quarterMillis());
+    return Duration.ofMillis(Math.max(ofLeader, ownInterval().toMillis()));
+  }
+
+  private long quarterMillis() {
+    return settings.maxDelay().toMillis() / (LINGERS_PER_INTERVAL + 1);
+  }
+
+  /** What this node's own CPU limit calls for. From any thread. */
+  public synchronized Duration ownInterval() {
     long elapsed = time.nanos() - sampledNanos;
     if (elapsed >= PERIOD.toNanos()) {
       long periods = throttledPeriods.getAsLong();
@@ -119,8 +139,7 @@ public final class BatchController {
       sampledPeriods = periods;
       sampledNanos += elapsed;
     }
-    return Duration.ofMillis(
-        QUARTERS[(int) pressure] * (settings.maxDelay().toMillis() / (LINGERS_PER_INTERVAL + 1)));
+    return Duration.ofMillis(QUARTERS[(int) pressure] * quarterMillis());
   }
 
   /** The most that the rules add to a request at present. From any thread. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MemberReportsTest {
 
   private final ManualScheduler time = new ManualScheduler();
-  private final MemberReports reports = new MemberReports(() -> true, time);
+  private final MemberReports reports = new MemberReports(() -> true, () -> Duration.ZERO, time);
 
   /** Each word is a member: "up", "sealed", or "old" for an older build. */
   private void hear(String members) {
@@ -32,7 +32,8 @@ class MemberReportsTest {
       PeerChannel channel =
           word.equals("old")
               ? wire
-              : new MemberReports(() -> word.equals("up"), time).piggybackOn(wire);
+              : new MemberReports(() -> word.equals("up"), () -> Duration.ofMillis(72), time)
+                  .piggybackOn(wire);
       channel
           .call(new PeerId("self"), ClockSkewMonitor.METHOD, ByteString.EMPTY, Duration.ZERO)
           .join();
@@ -59,9 +60,11 @@ class MemberReportsTest {
   @Test
   void givenMembersThatFallSilent_whenTheirReportsExpire_thenTheLeaderServesAgain() {
     hear("up up up up");
+    assertThat(reports.batchIntervalOf(new PeerId("n0"))).hasMillis(72);
 
     time.runFor(MemberReports.EXPIRY);
 
+    assertThat(reports.batchIntervalOf(new PeerId("n0"))).isZero();
     assertThat(reports.whyOffloaded(true, Offload.BATCH_CALLS)).isEmpty();
   }
 

@@ -228,4 +228,16 @@ class BatchControllerTest {
       }
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({"20, 50", "1000, 25"})
+  void givenOnlyTheLeaderIsThrottled_whenCallersAsk_thenItsIntervalAppliesWithinTheDelay(
+      int millis, int batches) {
+    node.commit.controller().follow(() -> Duration.ofMillis(millis));
+    IntStream.range(0, 3).forEach(caller -> call(1));
+    runSecond(0);
+
+    assertThat(runSecond(0)).isEqualTo(batches);
+    assertThat(node.commit.controller().ownInterval()).isZero();
+  }
 }
