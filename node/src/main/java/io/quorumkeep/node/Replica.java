@@ -175,7 +175,8 @@ public final class Replica implements AutoCloseable {
         new ClockSkewMonitor(
             members::others, settings.maxClockOffset(), thread(ThreadRole.LEADER_FITNESS), time);
     this.reports =
-        new MemberReports(() -> isServing.getAsBoolean(), commit.controller()::ownInterval, time);
+        new MemberReports(
+            () -> isServing.getAsBoolean(), commit.controller()::intervalForFollowers, time);
     this.elections = factory.newElectionMonitor(this::raft, clocks);
     this.sealing = SealArea.of(factory, members);
     this.formation = FormationArea.of(factory, members, this::raft);

@@ -42,6 +42,9 @@ public final class BatchController {
    */
   private static final int[] QUARTERS = {0, 0, 1, 2, 4, 4, 4, 4, 4};
 
+  /** How long a leader remembers that several nodes had requests at the same time. */
+  private static final Duration SHARED_FOR = Duration.ofSeconds(2);
+
   /** How long the responses of one batch should take. Applying it takes a few times as long. */
   private static final Duration TARGET_RESPONSE_TIME = Duration.ofMillis(4);
 
@@ -71,7 +74,8 @@ public final class BatchController {
   private long sampledPeriods;
   private long sampledNanos;
   private volatile Supplier<Duration> leaderInterval = () -> Duration.ZERO;
-  private long leftAtMillis;
+  private volatile long sharedUntilNanos;
+  private long openedAtMillis;
   private int calls;
   private int lastCalls;
   private boolean isTimerSet;
@@ -107,6 +111,7 @@ public final class BatchController {
     this.goOn = goOn;
     this.sampledPeriods = throttledPeriods.getAsLong();
     this.sampledNanos = time.nanos();
+    this.sharedUntilNanos = sampledNanos;
   }
 
   /**
@@ -127,8 +132,16 @@ public final class BatchController {
     return settings.maxDelay().toMillis() / (LINGERS_PER_INTERVAL + 1);
   }
 
-  /** What this node's own CPU limit calls for. From any thread. */
-  public synchronized Duration ownInterval() {
+  /**
+   * What a leader asks of its followers. A client that spreads its batches looks like a lone caller
+   * to each of them, so only the leader can tell that calls overlap. From any thread.
+   */
+  public Duration intervalForFollowers() {
+    return time.nanos() - sharedUntilNanos < 0 ? ownInterval() : Duration.ZERO;
+  }
+
+  /** What this node's own CPU limit calls for. */
+  synchronized Duration ownInterval() {
     long elapsed = time.nanos() - sampledNanos;
     if (elapsed >= PERIOD.toNanos()) {
       long periods = throttledPeriods.getAsLong();
@@ -154,23 +167,30 @@ public final class BatchController {
         Math.min(wanted, settings.maxDelay().toNanos() / (LINGERS_PER_INTERVAL + 1)));
   }
 
-  void callArrived() {
+  /** A call that opens a batch on an idle node waits for the end of the present interval. */
+  void callArrived(boolean opensBatch) {
+    if (opensBatch) {
+      openedAtMillis = time.now().toEpochMilli();
+    }
     calls++;
   }
 
   /** Notes how many nodes have requests here, whether those wait or are in flight. */
   void holdsRequestsOf(int nodeCount) {
     nodes = Math.max(nodes, nodeCount);
+    if (nodeCount > 1) {
+      sharedUntilNanos = time.nanos() + SHARED_FOR.toNanos();
+    }
   }
 
   /** Whether this node's own batch should wait. A lone caller would gain nothing by that. */
   boolean awaitsInterval() {
     long interval = interval().toMillis();
-    if (interval == 0 || Math.max(calls, lastCalls) <= 1) {
+    if (interval == 0 || (Math.max(calls, lastCalls) <= 1 && leaderInterval.get().isZero())) {
       return false;
     }
     long now = time.now().toEpochMilli();
-    if (Math.floorDiv(now, interval) != Math.floorDiv(leftAtMillis, interval)) {
+    if (Math.floorDiv(now, interval) != Math.floorDiv(openedAtMillis, interval)) {
       return false;
     }
     if (!isTimerSet) {
@@ -208,7 +228,7 @@ public final class BatchController {
     lastCalls = calls;
     calls = 0;
     isLingering = false;
-    leftAtMillis = time.now().toEpochMilli();
+    openedAtMillis = time.now().toEpochMilli();
   }
 
   /** From the responder's thread. Small batches say more about their calls than their requests. */

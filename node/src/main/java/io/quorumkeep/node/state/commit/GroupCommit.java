@@ -278,12 +278,13 @@ public final class GroupCommit implements BatchListener {
 
   private void run() {
     woken.set(false);
+    boolean wakesForEachCall = requestsToWake == 0;
     requestsToWake = 0;
     // Requests that came without waking were held together with those that are answered now.
     int heldBefore = inbox.isEmpty() ? 0 : callers.requests();
     try {
       answer();
-      takeIn();
+      takeIn(wakesForEachCall);
       if (!stopped) {
         boolean isBehind = answering.get() >= MOST_ANSWERING;
         submitter.propose(Math.max(heldBefore, callers.requests()), isBehind);
@@ -299,13 +300,14 @@ public final class GroupCommit implements BatchListener {
     }
   }
 
-  private void takeIn() {
+  /** Calls that did not wake the scheduler may have arrived in an earlier interval. */
+  private void takeIn(boolean haveJustArrived) {
     for (List<PendingRequest> call = inbox.poll(); call != null; call = inbox.poll()) {
       if (stopped) {
         call.forEach(pending -> fail(pending, RequestFailure.SHUTTING_DOWN));
       } else {
+        controller.callArrived(haveJustArrived && !own.hasWork());
         call.forEach(own::add);
-        controller.callArrived();
       }
     }
     if (stopped) {
@@ -369,7 +371,7 @@ public final class GroupCommit implements BatchListener {
             sweeping = false;
             cpuWait.timerFired(dueNanos);
             try {
-              takeIn();
+              takeIn(requestsToWake == 0);
               long now = time.nanos();
               boolean isCutOff = leaderWait.isOverdue();
               own.sweep(each -> each.isLate(now) || (isCutOff && each.isIn(callers)));

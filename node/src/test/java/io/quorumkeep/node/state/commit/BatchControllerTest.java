@@ -63,12 +63,11 @@ class BatchControllerTest {
     return node.log.entries.size();
   }
 
-  /** Lets a batch of two calls leave this long after the start of an interval. */
+  /** Lets a batch of two calls leave, and then this much of the next interval pass. */
   private void sendThrottledBatchAt(int millis) {
     runSecond(10);
-    node.runFor(Duration.ofMillis(40 + millis - node.scheduler.now().toEpochMilli() % 40));
     var unused = node.submit(CommitFixture.CALLER, 10, 2);
-    node.runFor(Duration.ofMillis(2));
+    node.runFor(Duration.ofMillis(42 + millis - node.scheduler.now().toEpochMilli() % 40));
     node.log.entries.clear();
   }
 
@@ -115,9 +114,8 @@ class BatchControllerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3, 25})
-  void givenThrottledNode_whenItsLastBatchLeftAtAnyTime_thenTheNextLeavesWithThoseOfOthers(
-      int millis) {
+  @ValueSource(ints = {3, 25, 65})
+  void givenThrottledNode_whenACallComesAtAnyTime_thenItLeavesWithThoseOfOthers(int millis) {
     sendThrottledBatchAt(millis);
 
     var unused = node.submit(CommitFixture.CALLER, 10);
@@ -239,5 +237,24 @@ class BatchControllerTest {
 
     assertThat(runSecond(0)).isEqualTo(batches);
     assertThat(node.commit.controller().ownInterval()).isZero();
+  }
+
+  @Test
+  void givenThrottledLeader_whenOnlyOneNodeAtATimeHasCalls_thenItsFollowersDoNotWait() {
+    forward("n2");
+    runSecond(10);
+    assertThat(node.commit.controller().intervalForFollowers()).isZero();
+
+    forward("n3");
+    runSecond(10);
+    assertThat(node.commit.controller().intervalForFollowers()).hasMillis(40);
+  }
+
+  @Test
+  void givenLeaderThatAsksForAnInterval_whenCallsComeOneAtATime_thenTheyWaitForIt() {
+    node.commit.controller().follow(() -> Duration.ofMillis(40));
+    call(64);
+
+    assertThat(runSecond(0)).isBetween(24, 25);
   }
 }
