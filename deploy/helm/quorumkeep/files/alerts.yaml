@@ -260,7 +260,7 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: Key versions that are in use expire within 180 days.
+          summary: Key versions that may still be needed expire within 180 days.
           description: "Applications of {{ $labels.job }} will fail to encrypt, or to read their data."
           runbook_url: docs/operations/runbooks.md#quorumkeepversionsexpiring
 

@@ -10,9 +10,13 @@ import io.quorumkeep.node.state.query.ExpiringVersions;
 import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.KeyAlgorithm;
+import io.quorumkeep.v1.RevocationReason;
+import io.quorumkeep.v1.RevokeKeyRequest;
 import io.quorumkeep.v1.RotateKeyRequest;
+import io.quorumkeep.v1.ScheduleDestructionRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +25,7 @@ class ExpiringVersionsTest {
   private static final String KEY = "namespaces/pay/keys/card";
 
   @Test
-  void givenDefaultPeriods_whenTheirEndComesCloser_thenOnlyAVersionInUseCounts() {
+  void givenDefaultPeriods_whenTheirEndComesCloser_thenEachVersionThatIsStillNeededCounts() {
     try (SingleNode node = SingleNode.standingAt(START)) {
       ExpiringVersions expiring =
           new ExpiringVersions(
@@ -41,6 +45,20 @@ class ExpiringVersionsTest {
 
       call(node, RotateKeyRequest.newBuilder().setName(KEY));
       assertThat(expiring.count(day(551))).as("its successor protects").isZero();
+
+      assertThat(expiring.count(day(1_700))).as("unused, but data may need it").isOne();
+      for (String name : List.of(KEY + "/versions/1", KEY)) {
+        call(
+            node,
+            RevokeKeyRequest.newBuilder()
+                .setName(name)
+                .setReason(RevocationReason.REVOCATION_REASON_SUPERSEDED));
+        assertThat(expiring.count(day(1_700))).as("it still decrypts").isOne();
+      }
+      call(
+          node,
+          ScheduleDestructionRequest.newBuilder().setName(KEY + "/versions/1").setReason("unused"));
+      assertThat(expiring.count(day(1_700))).isZero();
     }
   }
 

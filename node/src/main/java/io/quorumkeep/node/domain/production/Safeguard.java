@@ -64,7 +64,7 @@ public enum Safeguard {
       "Such a deny stops nobody, and such an allow may match somebody else later.",
       "Correct the grant, or run `quorumkeep grant revoke NAME`."),
   EXPIRY(
-      "No certificate expires within three weeks, and no version in use within 180 days.",
+      "No certificate expires within three weeks, and no usable version within 180 days.",
       "Clients cannot connect, or their data cannot be decrypted.",
       "Renew the certificate. For a version, run `quorumkeep key rotate` or `quorumkeep key"
           + " extend`."),

@@ -211,7 +211,7 @@ public final class Metrics implements AutoCloseable {
   public void watchExpiry(DoubleSupplier versions) {
     gauge(
         "quorumkeep.expiring.versions",
-        "Key versions in use whose cryptoperiod ends within 180 days",
+        "Usable key versions whose cryptoperiod ends within 180 days",
         versions);
   }
 

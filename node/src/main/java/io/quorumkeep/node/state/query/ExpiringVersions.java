@@ -4,24 +4,27 @@ package io.quorumkeep.node.state.query;
 import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.Cryptoperiod;
 import io.quorumkeep.node.domain.key.Key;
-import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.KeyState;
 import io.quorumkeep.node.domain.key.KeyVersion;
-import io.quorumkeep.node.domain.key.ScheduledActionKind;
 import io.quorumkeep.node.domain.production.ProductionFacts;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.EnumSet;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts the versions that are still in use, and whose cryptoperiod ends within months. Each call
- * reads one page of the index of deadlines, so the count is that of the last complete pass.
+ * Counts the versions whose cryptoperiod ends within months. Stored data may need a version that
+ * nobody has used for years, so every version that may process counts. Each call reads one page of
+ * versions, so the count is that of the last complete pass. The index of deadlines would not do,
+ * because it lacks the versions that are revoked.
  */
 public final class ExpiringVersions {
   private static final Logger LOG = LoggerFactory.getLogger(ExpiringVersions.class);
@@ -32,13 +35,18 @@ public final class ExpiringVersions {
   private static final Duration LONG_LIVED = Duration.ofDays(365);
 
   private static final Duration LOG_INTERVAL = Duration.ofDays(1);
-  private static final int PAGE = 500;
+  private static final int PAGE = 2_000;
   private static final int MAX_LOGGED = 20;
-  private static final int MAX_READ_AT_ONCE = 10_000;
+  private static final int MAX_READ_AT_ONCE = 1_000_000;
+  private static final int MAX_LISTED = 10_000;
+
+  /** A suspension can be lifted. */
+  private static final Set<KeyState> PROCESSING =
+      EnumSet.of(KeyState.ACTIVE, KeyState.SUSPENDED, KeyState.DEACTIVATED);
 
   private final StateReader state;
   private final StateQueries.UseCounter uses;
-  private @Nullable KeyDeadline cursor;
+  private byte[] cursor = new byte[0];
   private Instant nextLog = Instant.MIN;
   private int counting;
   private int counted;
@@ -49,17 +57,16 @@ public final class ExpiringVersions {
   }
 
   public synchronized int count(Instant now) {
-    // A version's next warning or its deactivation is in the index, and precedes either end.
-    List<KeyDeadline> page = state.dueAt(now.plus(NOTICE), cursor, PAGE);
-    for (KeyDeadline deadline : page) {
-      String ending = ending(deadline, now);
-      if (ending != null && ++counting <= MAX_LOGGED && now.isAfter(nextLog)) {
-        LOG.warn(
-            "version {} of {} is in use, and stops {}", deadline.version(), deadline.key(), ending);
-      }
-    }
-    cursor = page.size() < PAGE ? null : page.get(PAGE - 1);
-    if (cursor == null) {
+    cursor =
+        readPage(
+            cursor,
+            now,
+            (version, ending) -> {
+              if (++counting <= MAX_LOGGED && now.isAfter(nextLog)) {
+                LOG.warn("{} stops {}", version, ending);
+              }
+            });
+    if (cursor.length == 0) {
       nextLog = counting > 0 && now.isAfter(nextLog) ? now.plus(LOG_INTERVAL) : nextLog;
       counted = counting;
       counting = 0;
@@ -67,36 +74,48 @@ public final class ExpiringVersions {
     return counted;
   }
 
-  /** Lists them in one call, which reads a bounded number of deadlines. */
+  /** Lists them in one call, which reads a bounded number of versions. */
   ProductionFacts.Expiring find(Instant now) {
-    List<KeyDeadline> due = state.dueAt(now.plus(NOTICE), null, MAX_READ_AT_ONCE);
     SortedMap<String, String> endings = new TreeMap<>();
-    for (KeyDeadline deadline : due) {
-      String ending = ending(deadline, now);
-      if (ending != null) {
-        endings.put(new KeyVersionName(deadline.key(), deadline.version()).toString(), ending);
-      }
+    byte[] next = readPage(new byte[0], now, endings::put);
+    for (int read = PAGE;
+        next.length > 0 && read < MAX_READ_AT_ONCE && endings.size() < MAX_LISTED;
+        read += PAGE) {
+      next = readPage(next, now, endings::put);
     }
-    return new ProductionFacts.Expiring(endings, due.size() < MAX_READ_AT_ONCE);
+    return new ProductionFacts.Expiring(endings, next.length == 0);
   }
 
-  private @Nullable String ending(KeyDeadline deadline, Instant now) {
-    if (deadline.kind() != ScheduledActionKind.WARN
-        && deadline.kind() != ScheduledActionKind.DEACTIVATE) {
+  private byte[] readPage(byte[] from, Instant now, BiConsumer<String, String> found) {
+    return state.scanVersions(
+        from,
+        PAGE,
+        version -> {
+          Cryptoperiod period = version.cryptoperiod();
+          return period != null
+              && PROCESSING.contains(version.state())
+              && version.destruction() == null
+              && (endsSoon(period, period.protectStop(), now)
+                  || endsSoon(period, period.deactivation(), now));
+        },
+        (key, version) -> {
+          String ending = ending(key, version, now);
+          if (ending != null) {
+            found.accept(new KeyVersionName(key.name(), version.number()).toString(), ending);
+          }
+        });
+  }
+
+  private @Nullable String ending(Key key, KeyVersion version, Instant now) {
+    if (!PROCESSING.contains(key.state()) || key.schedule().destruction() != null) {
       return null;
     }
-    Key key = state.key(deadline.key());
-    KeyVersion version = state.version(deadline.key(), deadline.version());
-    Cryptoperiod period = version == null ? null : version.cryptoperiod();
-    if (key == null
-        || key.state() != KeyState.ACTIVE
-        || period == null
-        || uses.usage(key.name(), deadline.version()).lastUsedAt().isBefore(now.minus(IN_USE))) {
-      return null;
-    }
+    Cryptoperiod period = Objects.requireNonNull(version.cryptoperiod());
     Instant rotation = key.schedule().rotation();
     boolean isNeededToProtect =
-        deadline.version() == key.currentVersion()
+        key.state().orStricter(version.state()) == KeyState.ACTIVE
+            && !uses.usage(key.name(), version.number()).lastUsedAt().isBefore(now.minus(IN_USE))
+            && version.number() == key.currentVersion()
             && (rotation == null || rotation.isAfter(period.protectStop()));
     if (isNeededToProtect && endsSoon(period, period.protectStop(), now)) {
       return "protecting at " + period.protectStop();

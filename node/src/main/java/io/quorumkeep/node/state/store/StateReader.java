@@ -43,6 +43,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -144,6 +145,35 @@ public final class StateReader implements LoginLookup {
       versions.add(row == null ? null : StorageCodec.VERSION.decode(row));
     }
     return versions;
+  }
+
+  /**
+   * Reads up to {@code limit} versions of all keys, and passes on those that are wanted.
+   *
+   * @param from empty, or what the last call returned
+   * @return where to go on; empty at the end
+   */
+  public byte[] scanVersions(
+      byte[] from, int limit, Predicate<KeyVersion> isWanted, BiConsumer<Key, KeyVersion> found) {
+    byte[][] next = {new byte[0]};
+    int[] read = {0};
+    rows.scan(
+        Table.VERSIONS,
+        from,
+        (row, value) -> {
+          if (read[0]++ == limit) {
+            next[0] = row.clone();
+            return false;
+          }
+          KeyVersion version = StorageCodec.VERSION.decode(value);
+          byte[] key =
+              isWanted.test(version) ? rows.get(Table.KEYS, RowKeys.keyRowOfVersion(row)) : null;
+          if (key != null) {
+            found.accept(StorageCodec.KEY.decode(key), version);
+          }
+          return true;
+        });
+    return next[0];
   }
 
   /** How the version was used, as far as its row was told; never null. */
