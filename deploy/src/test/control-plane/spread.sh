@@ -5,6 +5,8 @@ spread() {
   local python identity=$state/secrets/quorumkeep-admin
   python=$("$root/deploy/bin/clients" where)/python/venv/bin/python
   prepare -f "$scenarios/scale.yaml"
+  # Only a pod on a known host becomes an endpoint.
+  echo "{apiVersion: v1, kind: Node, metadata: {name: host}}" | kubectl create -f -
   step install_chart
   step await_pods
   step call quorumkeep-admin key create pay/card
