@@ -12,6 +12,7 @@
   <properties>
     <version.boot3>3.5.16</version.boot3>
     <version.boot4>4.2.0</version.boot4>
+    <version.hibernate7>7.4.15.Final</version.hibernate7>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -93,6 +94,16 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test-autoconfigure</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-envers</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -186,6 +197,11 @@
                   <groupId>org.springframework.boot</groupId>
                   <artifactId>spring-boot-data-jpa-test</artifactId>
                   <version>${version.boot4}</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.hibernate.orm</groupId>
+                  <artifactId>hibernate-envers</artifactId>
+                  <version>${version.hibernate7}</version>
                 </dependency>
               </additionalClasspathDependencies>
             </configuration>

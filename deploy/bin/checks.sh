@@ -6,7 +6,8 @@ need_programs_of() { # JOB
   case $1 in
     first | static | siem | "one "* | members* | explore* | "seeds "* | mutants* | readme | "demo tour") ;;
     lint) need_npm ;;
-    packages | libraries*) need_zip ;;
+    packages) need_zip ;;
+    libraries*) need_zip && need_postgres ;;
     slow_tests*) need_crypto_programs ;;
     clients*)
       deploy/bin/clients

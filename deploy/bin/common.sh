@@ -187,6 +187,7 @@ is_packaged() { compgen -G "$root/deploy/dev/target/quorumkeep-*.jar" >/dev/null
 
 need_java() { find_java java || install_packages jdk; }
 
+need_postgres() { compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || install_packages postgresql; }
 need_zip() { { command -v zip && command -v unzip; } >/dev/null || install_packages zip unzip; }
 
 need_npm() { command -v npm >/dev/null || install_packages nodejs npm; }

@@ -24,7 +24,7 @@ plan_part() { # PART
       ;;
     packaging)
       plan_jobs packaging cluster "scenarios releases" readme "demo tour"
-      plan_jobs packaging unit "libraries build"
+      plan_jobs packaging unit "libraries build columns"
       plan_jobs packaging compute packages
       ;;
     ci) for each in "${ci_parts[@]}"; do plan_part "$each"; done ;;

@@ -47,17 +47,49 @@ public record QuorumkeepProperties(
    *     ciphertext are read, and plaintext is written.
    * @param readPlaintext Columns, as table.column, in the second step of a migration: plaintext and
    *     ciphertext are read, and ciphertext is written.
+   * @param decrypt Columns, as table.column, that go back to plaintext: as write-plaintext, and
+   *     reEncrypt decrypts the stored values.
+   * @param readRandomized Columns, as table.column, that are becoming searchable. Lookups are
+   *     refused, because they would miss the randomized values.
+   * @param readKeys Other keys whose values are read, while columns move from one key to another.
+   * @param replaceLegacyKeys Whether reEncrypt replaces the column keys of release 0.4. Set it once
+   *     no instance of 0.4 runs, and no rollback is needed.
+   * @param skipStoredValueCheck Whether to start although a stored value does not match its
+   *     declaration. Lookups miss such a value.
    */
   public record Jpa(
       @DefaultValue("") String key,
       @DefaultValue("") String keyContext,
       @DefaultValue List<String> writePlaintext,
-      @DefaultValue List<String> readPlaintext) {
+      @DefaultValue List<String> readPlaintext,
+      @DefaultValue List<String> decrypt,
+      @DefaultValue List<String> readRandomized,
+      @DefaultValue List<String> readKeys,
+      boolean replaceLegacyKeys,
+      boolean skipStoredValueCheck) {
     /** Binds the properties. */
     @ConstructorBinding
     public Jpa {
       writePlaintext = List.copyOf(writePlaintext);
       readPlaintext = List.copyOf(readPlaintext);
+      decrypt = List.copyOf(decrypt);
+      readRandomized = List.copyOf(readRandomized);
+      readKeys = List.copyOf(readKeys);
+    }
+
+    /** With no migration but that from plaintext. */
+    public Jpa(
+        String key, String keyContext, List<String> writePlaintext, List<String> readPlaintext) {
+      this(
+          key,
+          keyContext,
+          writePlaintext,
+          readPlaintext,
+          List.of(),
+          List.of(),
+          List.of(),
+          false,
+          false);
     }
 
     /** Without a migration. */

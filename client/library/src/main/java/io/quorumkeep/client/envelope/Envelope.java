@@ -182,6 +182,11 @@ public final class Envelope {
     return cache.refresh(slot, source).name();
   }
 
+  /** The full name of the key, such as namespaces/pay/keys/card. */
+  public String key() {
+    return slot.key();
+  }
+
   /** How many data keys of this key the client holds now. */
   public int cachedKeys() {
     return cache.size(slot.key());

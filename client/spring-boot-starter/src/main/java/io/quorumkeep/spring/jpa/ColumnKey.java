@@ -3,143 +3,119 @@ package io.quorumkeep.spring.jpa;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorumkeep.client.QuorumkeepException;
-import io.quorumkeep.client.envelope.Envelope;
-import jakarta.persistence.PersistenceException;
 import java.security.SecureRandom;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key of a searchable column. The database has it as an envelope, and that is all that stays in
- * memory. Each use opens the envelope, so it needs a lease, and a revocation reaches it. A rotation
- * changes only the envelope, so lookups and unique constraints are not affected.
+ * Creates and uses the generations of one binding. Only their envelopes stay in memory. Each use
+ * opens the envelope, so it needs a lease, and a revocation reaches it.
  */
 final class ColumnKey {
   private static final SecureRandom RANDOM = new SecureRandom();
+  private static final int MAX_KNOWN = 10_000;
 
   private final String binding;
-  private final Supplier<Envelope> envelopes;
-  private final PersistenceUnit unit;
-  private final byte[] associatedData;
-  private volatile byte @Nullable [] wrapped;
+  private final Supplier<Envelopes> envelopes;
 
-  ColumnKey(String binding, Supplier<Envelope> envelopes, PersistenceUnit unit) {
+  /** Only for decrypting, where a wrong generation fails to authenticate. */
+  private final Map<String, Generation> known = new ConcurrentHashMap<>();
+
+  private volatile long nextRewrapNanos = System.nanoTime();
+
+  ColumnKey(String binding, Supplier<Envelopes> envelopes) {
     this.binding = binding;
     this.envelopes = envelopes;
-    this.unit = unit;
-    // No attribute can have this binding, so no column can be made to show the key.
-    this.associatedData = ("\0column key " + binding).getBytes(UTF_8);
   }
 
-  /** Runs an operation with the key. {@code connection} is the one that the caller holds. */
-  byte[] apply(Connection connection, UnaryOperator<byte[]> operation) throws SQLException {
-    byte[] key = open(connection);
+  String binding() {
+    return binding;
+  }
+
+  @Nullable Generation known(String id) {
+    return known.get(id);
+  }
+
+  void remember(Generation generation) {
+    if (known.size() >= MAX_KNOWN) {
+      known.clear();
+    }
+    known.put(generation.id(), generation);
+  }
+
+  boolean mayTryRewrap() {
+    return System.nanoTime() - nextRewrapNanos >= 0;
+  }
+
+  /** An application may lack the privilege to update the key table. */
+  void postponeRewrap() {
+    nextRewrapNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+  }
+
+  Generation generate() {
+    byte[] key = new byte[DeterministicCipher.KEY_BYTES];
+    RANDOM.nextBytes(key);
+    return wrapAndWipe(Generation.newId(RANDOM), /* isRewrapped= */ false, key);
+  }
+
+  /** Wraps each generation under the current version, unless it is already. */
+  KeyRing rewrap(KeyRing ring, String current) {
+    return new KeyRing(
+        ring.phase(),
+        ring.generations().stream()
+            .map(
+                each ->
+                    each.version().equals(current)
+                        ? each
+                        : wrapAndWipe(each.id(), !each.isLegacy(), open(each)))
+            .toList());
+  }
+
+  byte[] encrypt(Generation generation, byte[] value) {
+    byte[] key = open(generation);
     try {
-      return operation.apply(key);
+      return generation.encrypt(key, value);
     } finally {
       Arrays.fill(key, (byte) 0);
     }
   }
 
-  private byte[] open(Connection connection) throws SQLException {
-    byte[] known = wrapped();
+  /** Null if the ciphertext is not authentic. */
+  byte @Nullable [] decrypt(Generation generation, byte[] ciphertext) {
+    byte[] key = open(generation);
     try {
-      return envelopes.get().decrypt(known, associatedData);
-    } catch (QuorumkeepException.FailedPrecondition
-        | QuorumkeepException.NotFound
-        | QuorumkeepException.PermissionDenied refused) {
-      // Another instance may have rewrapped it. The pool may have no connection to spare.
-      byte[] stored = select(connection);
-      if (stored == null || Arrays.equals(stored, known)) {
-        throw refused;
-      }
-      wrapped = stored;
-      return envelopes.get().decrypt(stored, associatedData);
+      return generation.decrypt(key, ciphertext);
+    } finally {
+      Arrays.fill(key, (byte) 0);
     }
   }
 
-  /** The version of the envelope that was last read. */
-  String version() {
-    return Envelope.keyVersion(wrapped());
+  private byte[] open(Generation generation) {
+    return envelopes.get().decrypt(generation.wrapped(), associatedData(generation));
   }
 
-  /** Reads the envelope, and creates the key if there is none. */
-  byte[] wrapped() {
-    byte[] known = wrapped;
-    if (known == null) {
-      known = unit.withConnection(this::selectOrCreate);
-      wrapped = known;
-    }
-    return known;
-  }
-
-  /** Reads the envelope again, and returns its version. */
-  String reload(Connection connection) throws SQLException {
-    wrapped = selectOrCreate(connection);
-    return version();
-  }
-
-  /** Wraps the key under the {@code current} version, unless it is already. */
-  void rewrap(Connection connection, String current) throws SQLException {
-    if (!reload(connection).equals(current)) {
-      byte[] next = apply(connection, key -> envelopes.get().encrypt(key, associatedData));
-      write(connection, "update " + unit.keyTable() + " set envelope = ? where binding = ?", next);
-      wrapped = next;
-    }
-  }
-
-  private byte[] selectOrCreate(Connection connection) throws SQLException {
-    byte[] stored = select(connection);
-    if (stored != null) {
-      return stored;
-    }
+  private Generation wrapAndWipe(String id, boolean isRewrapped, byte[] key) {
     try {
-      unit.requireNoKeyNeeded(binding, connection);
-      byte[] key = new byte[DeterministicCipher.KEY_BYTES];
-      RANDOM.nextBytes(key);
-      try {
-        stored = envelopes.get().encrypt(key, associatedData);
-      } finally {
-        Arrays.fill(key, (byte) 0);
-      }
-      write(
-          connection,
-          "insert into " + unit.keyTable() + " (envelope, binding) values (?, ?)",
-          stored);
-      return stored;
-    } catch (SQLException | PersistenceException e) {
-      // Another instance may have been first.
-      stored = select(connection);
-      if (stored == null) {
-        throw e;
-      }
-      return stored;
+      // It gets a data key of its own, so that the data key of a row does not open it.
+      byte[] envelope =
+          envelopes
+              .get()
+              .writer()
+              .withMaxMessages(1)
+              .encrypt(key, associatedData(new Generation(id, isRewrapped, "")));
+      return new Generation(id, isRewrapped, Base64.getEncoder().encodeToString(envelope));
+    } finally {
+      Arrays.fill(key, (byte) 0);
     }
   }
 
-  private byte @Nullable [] select(Connection connection) throws SQLException {
-    String sql = "select envelope from " + unit.keyTable() + " where binding = ?";
-    try (PreparedStatement select = connection.prepareStatement(sql)) {
-      select.setString(1, binding);
-      try (ResultSet row = select.executeQuery()) {
-        return row.next() ? Base64.getDecoder().decode(row.getString(1)) : null;
-      }
-    }
-  }
-
-  private void write(Connection connection, String sql, byte[] envelope) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      statement.setString(1, Base64.getEncoder().encodeToString(envelope));
-      statement.setString(2, binding);
-      statement.executeUpdate();
-    }
+  /** No attribute can have this binding, so no column can be made to show the key. */
+  private byte[] associatedData(Generation generation) {
+    return ("\0" + generation.label() + "column key " + binding).getBytes(UTF_8);
   }
 }

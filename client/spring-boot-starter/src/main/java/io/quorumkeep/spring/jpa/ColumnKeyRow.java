@@ -6,7 +6,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** Lets Hibernate create and validate the table that {@link ColumnKey} uses. */
+/** Lets Hibernate create and validate the table that {@link KeyTable} uses. */
 @Entity(name = "QuorumkeepColumnKey")
 @Table(name = "quorumkeep_column_key")
 class ColumnKeyRow {
@@ -14,6 +14,6 @@ class ColumnKeyRow {
   @Column(name = "binding")
   String binding = "";
 
-  @Column(name = "envelope", nullable = false, length = 1024)
+  @Column(name = "envelope", nullable = false, length = KeyTable.MAX_LENGTH)
   String envelope = "";
 }

@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -64,33 +63,22 @@ final class ColumnPages {
     return String.join(" or ", alternatives);
   }
 
-  /** With JDBC's own limit, PostgreSQL sorts the rest of the table for each page. */
-  private String limit(int rows) throws SQLException {
-    if (rows == 0) {
-      return "";
-    }
-    return connection.getMetaData().getDatabaseProductName().matches("MySQL|MariaDB")
-        ? " limit " + rows
-        : " offset 0 rows fetch first " + rows + " rows only";
-  }
-
   private List<Row> select(String condition, List<Object> parameters, int maxRows)
       throws SQLException {
     String keys = String.join(", ", column.keys());
     String sql =
-        String.format(
-            Locale.ROOT,
-            "select %s, %s from %s where %s is not null and (%s) order by %s",
-            column.column(),
-            keys,
-            column.table(),
-            column.column(),
-            condition,
-            keys);
-    try (PreparedStatement select = connection.prepareStatement(sql + limit(maxRows))) {
-      for (int i = 0; i < parameters.size(); i++) {
-        select.setObject(i + 1, parameters.get(i));
-      }
+        "select "
+            + column.access().read()
+            + ", "
+            + keys
+            + column.from()
+            + " and ("
+            + condition
+            + ") order by "
+            + keys;
+    try (PreparedStatement select =
+        connection.prepareStatement(maxRows == 0 ? sql : sql + Sql.limit(connection, maxRows))) {
+      Sql.bind(select, parameters.toArray());
       List<Row> rows = new ArrayList<>();
       long bytes = 0;
       try (ResultSet found = select.executeQuery()) {

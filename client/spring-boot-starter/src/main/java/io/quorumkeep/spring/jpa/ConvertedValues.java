@@ -2,15 +2,14 @@
 package io.quorumkeep.spring.jpa;
 
 import io.quorumkeep.client.envelope.Envelope;
-import java.sql.Connection;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The values that an {@link EncryptingConverter} has stored. */
 record ConvertedValues(EncryptingConverter<?> converter) implements StoredValues {
   @Override
-  public Envelope envelope() {
-    return converter.envelope();
+  public Envelopes envelopes() {
+    return converter.envelopes();
   }
 
   @Override
@@ -24,8 +23,11 @@ record ConvertedValues(EncryptingConverter<?> converter) implements StoredValues
   }
 
   @Override
-  public boolean isComparable() {
-    return false;
+  public boolean isAlike(@Nullable StoredValues other) {
+    return other instanceof ConvertedValues converted
+        && (converter.getClass() == converted.converter.getClass()
+            || (Arrays.equals(associatedData(), other.associatedData())
+                && envelopes().writer().key().equals(other.envelopes().writer().key())));
   }
 
   @Override
@@ -34,18 +36,21 @@ record ConvertedValues(EncryptingConverter<?> converter) implements StoredValues
   }
 
   @Override
-  public String versionOf(byte[] stored) {
+  public String versionOf(byte[] stored, KeyView view) {
     return Envelope.keyVersion(envelopeIn(stored));
   }
 
   @Override
-  public byte @Nullable [] rewrite(byte[] stored, String current, Connection connection) {
-    if (versionOf(stored).equals(current)) {
-      return null;
-    }
-    byte[] plaintext = envelope().decrypt(envelopeIn(stored), associatedData());
+  public boolean verify(byte[] stored, KeyView view) {
+    Arrays.fill(envelopes().decrypt(envelopeIn(stored), associatedData()), (byte) 0);
+    return true;
+  }
+
+  @Override
+  public byte[] rewrite(byte[] stored, KeyView view) {
+    byte[] plaintext = envelopes().decrypt(envelopeIn(stored), associatedData());
     try {
-      return envelope().encrypt(plaintext, associatedData());
+      return envelopes().writer().encrypt(plaintext, associatedData());
     } finally {
       Arrays.fill(plaintext, (byte) 0);
     }

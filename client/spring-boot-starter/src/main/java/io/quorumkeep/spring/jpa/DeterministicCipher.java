@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.spring.jpa;
 
-import jakarta.persistence.PersistenceException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -10,10 +9,12 @@ import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The SIV construction of Rogaway and Shrimpton, with HMAC-SHA-256 as its PRF and AES-256-CTR. A
- * ciphertext is a format byte, the 16-byte synthetic IV, and the encrypted value.
+ * The format of release 0.4: the SIV construction of Rogaway and Shrimpton, with HMAC-SHA-256 as
+ * its PRF and AES-256-CTR. A ciphertext is a format byte, the 16-byte synthetic IV, and the
+ * encrypted value.
  */
 final class DeterministicCipher {
   /** The HMAC key, and then the AES key. */
@@ -38,13 +39,13 @@ final class DeterministicCipher {
         .array();
   }
 
-  static byte[] decrypt(byte[] key, byte[] ciphertext, String attribute) {
+  /** Null if the ciphertext is not authentic. */
+  static byte @Nullable [] decrypt(byte[] key, byte[] ciphertext) {
     byte[] iv = Arrays.copyOfRange(ciphertext, 1, 1 + IV_BYTES);
     byte[] value = ctr(key, iv, ciphertext, 1 + IV_BYTES);
     if (!MessageDigest.isEqual(iv, iv(key, value))) {
       Arrays.fill(value, (byte) 0);
-      throw new PersistenceException(
-          attribute + " has a value that was changed, or is from another column");
+      return null;
     }
     return value;
   }

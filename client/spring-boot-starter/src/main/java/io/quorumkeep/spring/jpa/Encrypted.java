@@ -32,4 +32,10 @@ public @interface Encrypted {
    * cannot be decrypted if it changes, so set the old name here before you rename either.
    */
   String binding() default "";
+
+  /**
+   * Another binding whose values are also read and found, while the column moves from one binding
+   * to another. {@link EncryptedColumns#reEncrypt} moves them to {@link #binding}.
+   */
+  String readBinding() default "";
 }

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives an {@link Encrypted} attribute its JDBC type. Only Hibernate calls this. */
 public final class EncryptedBinder implements AttributeBinder<Encrypted> {
+  private static final long DEFAULT_LENGTH = 1024;
+
   /** For Hibernate. */
   public EncryptedBinder() {}
 
@@ -38,10 +40,15 @@ public final class EncryptedBinder implements AttributeBinder<Encrypted> {
     boolean isBinary =
         "[B".equals(property.getReturnedClassName())
             || "byte[]".equals(property.getReturnedClassName());
-    AttributeCipher cipher =
-        PersistenceUnit.of(context.getBootstrapContext())
-            .newCipher(attribute, name, annotation, isBinary);
-    EncryptedJdbcType type = new EncryptedJdbcType(cipher);
+    if (column.getLength() == null
+        && !isBinary
+        && !String.class.getName().equals(property.getReturnedClassName())) {
+      // Hibernate would size the column for the plaintext, such as 11 characters for an int.
+      column.setLength(DEFAULT_LENGTH);
+    }
+    PersistenceUnit unit = PersistenceUnit.of(context.getBootstrapContext());
+    EncryptedJdbcType type =
+        new EncryptedJdbcType(unit.newCipher(attribute, name, annotation, isBinary), unit);
     value.setExplicitJdbcTypeAccess(types -> type);
   }
 }

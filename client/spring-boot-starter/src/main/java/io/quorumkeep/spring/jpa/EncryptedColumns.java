@@ -1,21 +1,52 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.spring.jpa;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
 import org.apache.commons.logging.LogFactory;
+import org.springframework.util.Assert;
 
 /**
- * Re-encrypts and migrates the stored values of an entity, its subclasses and its element
- * collections. This works beside other transactions, on a connection of its own: call it outside of
- * a transaction.
+ * Re-encrypts and migrates the stored values of an entity, its subclasses, its element collections
+ * and their history. This works beside other transactions, on a connection of its own: call it
+ * outside of a transaction.
  */
 public final class EncryptedColumns {
-  private final List<PersistenceUnit> units = new CopyOnWriteArrayList<>();
+  private final List<PersistenceUnit> units;
+  private final Coverage.Scope scope;
 
-  EncryptedColumns() {}
+  EncryptedColumns() {
+    this(new CopyOnWriteArrayList<>(), new Coverage.Scope(null, null));
+  }
+
+  private EncryptedColumns(List<PersistenceUnit> units, Coverage.Scope scope) {
+    this.units = units;
+    this.scope = scope;
+  }
+
+  /**
+   * Covers the tenants that have a schema or a database of their own, which Hibernate cannot list.
+   *
+   * @param identifiers of all tenants, as the {@code MultiTenantConnectionProvider} takes them
+   */
+  public EncryptedColumns forTenants(Collection<?> identifiers) {
+    Assert.notEmpty(identifiers, "pass the identifiers of all tenants");
+    return new EncryptedColumns(
+        units, new Coverage.Scope(List.copyOf(identifiers), scope.sources()));
+  }
+
+  /**
+   * Covers the targets of a routing data source, or rows that row-level security hides.
+   *
+   * @param sources one for each writable database
+   */
+  public EncryptedColumns forDataSources(Collection<? extends DataSource> sources) {
+    Assert.notEmpty(sources, "pass a data source for each writable database");
+    return new EncryptedColumns(units, new Coverage.Scope(scope.tenants(), List.copyOf(sources)));
+  }
 
   List<PersistenceUnit> units() {
     return units;
@@ -41,42 +72,30 @@ public final class EncryptedColumns {
   }
 
   /**
-   * Moves every value to the current key version, and encrypts the plaintext of a migration. It
-   * commits each batch and skips what is current, so after an interruption just call it again.
+   * Moves every value to its present declaration and the current key version, and replaces the
+   * column keys that an earlier version could open. It commits each batch and skips what is
+   * current, so after an interruption just call it again.
    *
    * @param progress is called after each batch
    * @return with the versions as they were counted afterward
    */
   public KeyVersionReport reEncrypt(Class<?> entity, Consumer<KeyVersionReport> progress) {
-    ReEncryption pass = new ReEncryption(progress);
-    each(
-        entity,
-        (unit, column) -> unit.withConnection(connection -> pass.rewrite(column, connection)));
-    return pass.withVersionsOf(countByVersion(entity));
+    return run(entity, new ReEncryption(progress), /* rewrites= */ true);
   }
 
-  /** Reads the header of every value, and decrypts none. */
+  /** Authenticates every value, and writes nothing. */
   public KeyVersionReport countByVersion(Class<?> entity) {
-    ReEncryption pass = new ReEncryption(report -> {});
-    each(
-        entity,
-        (unit, column) -> unit.withConnection(connection -> pass.count(column, connection)));
-    return pass.report();
+    return run(entity, new ReEncryption(report -> {}), /* rewrites= */ false);
   }
 
-  private void each(Class<?> entity, BiConsumer<PersistenceUnit, EncryptedColumn> action) {
-    boolean found = false;
-    for (PersistenceUnit unit : units) {
-      for (EncryptedColumn column : unit.columns()) {
-        if (unit.belongsTo(column, entity)) {
-          found = true;
-          action.accept(unit, column);
-        }
-      }
-    }
-    if (!found) {
+  private KeyVersionReport run(Class<?> entity, ReEncryption pass, boolean rewrites) {
+    List<PersistenceUnit> having =
+        units.stream().filter(unit -> !unit.columnsOf(entity).isEmpty()).toList();
+    if (having.isEmpty()) {
       throw new IllegalArgumentException(
           entity.getName() + " is not an entity with encrypted attributes");
     }
+    having.forEach(unit -> pass.run(unit, unit.columnsOf(entity), scope, rewrites));
+    return pass.report();
   }
 }

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.spring.jpa;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.sql.CallableStatement;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
-import java.util.Arrays;
 import org.hibernate.type.descriptor.ValueBinder;
 import org.hibernate.type.descriptor.ValueExtractor;
 import org.hibernate.type.descriptor.WrapperOptions;
@@ -24,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class EncryptedJdbcType implements JdbcType {
   private final AttributeCipher cipher;
 
-  EncryptedJdbcType(AttributeCipher cipher) {
+  private final PersistenceUnit unit;
+
+  EncryptedJdbcType(AttributeCipher cipher, PersistenceUnit unit) {
+    this.unit = unit;
     this.cipher = cipher;
   }
 
@@ -43,42 +43,34 @@ final class EncryptedJdbcType implements JdbcType {
     return null;
   }
 
-  /** Returns a new array. */
-  <T> byte[] encode(JavaType<T> type, T value) {
-    return value instanceof byte[] bytes
-        ? bytes.clone()
-        : EncryptedStringConverter.utf8(type.toString(value));
-  }
-
-  /** Binds the value as it is written now, or in the other form that a migration allows. */
-  <T> void bind(
-      PreparedStatement statement,
-      int index,
-      JavaType<T> type,
-      @Nullable T value,
-      boolean otherForm)
+  /** Binds a value that is about to be stored. */
+  static void write(
+      AttributeCipher cipher, PreparedStatement statement, int index, Object value, KeyView view)
       throws SQLException {
-    if (value == null) {
-      statement.setNull(index, getJdbcTypeCode());
-      return;
-    }
-    byte[] plaintext = encode(type, value);
-    try {
-      cipher.bind(
-          statement, index, cipher.toStored(plaintext, otherForm, statement.getConnection()));
-    } finally {
-      Arrays.fill(plaintext, (byte) 0);
-    }
+    view.beginWrite();
+    byte[] stored = cipher.toStored(value, view);
+    view.equalRows().convert(cipher, value, stored);
+    statement.setObject(index, cipher.toJdbc(stored));
   }
 
   @Override
   public <T> ValueBinder<T> getBinder(JavaType<T> type) {
+    // Hibernate copies some attributes, as for an @IdClass, and MappingCheck sees only one copy.
+    if (!cipher.hasCodec()) {
+      cipher.setCodec(
+          new ValueCodec(
+              cipher.attribute(), type, ValueCodec.DEFAULT_SCALE, /* isDeclaredUtc= */ false));
+    }
     return new ValueBinder<>() {
       @Override
       public void bind(
           PreparedStatement statement, @Nullable T value, int index, WrapperOptions options)
           throws SQLException {
-        EncryptedJdbcType.this.bind(statement, index, type, value, /* otherForm= */ false);
+        if (value == null) {
+          statement.setNull(index, getJdbcTypeCode());
+        } else {
+          write(cipher, statement, index, value, unit.viewOf(options.getSession()));
+        }
       }
 
       @Override
@@ -98,21 +90,22 @@ final class EncryptedJdbcType implements JdbcType {
   public <T> ValueExtractor<T> getExtractor(JavaType<T> type) {
     return new ValueExtractor<>() {
       @Override
+      @SuppressWarnings("unchecked") // the codec is that of the type
       public @Nullable T extract(ResultSet row, int index, WrapperOptions options)
           throws SQLException {
         byte[] stored = cipher.read(row, index);
         if (stored == null) {
           return null;
         }
-        byte[] plaintext = cipher.fromStored(stored, row.getStatement().getConnection());
-        if (cipher.isBinary()) {
-          return type.wrap(plaintext, options);
-        }
-        try {
-          return type.fromString(new String(plaintext, UTF_8));
-        } finally {
-          Arrays.fill(plaintext, (byte) 0);
-        }
+        return (T)
+            cipher.fromStored(
+                stored,
+                () ->
+                    new KeyView(
+                        unit,
+                        options.getSession().getTenantIdentifierValue(),
+                        options.getSession().getJdbcCoordinator().getLogicalConnection()
+                            ::getPhysicalConnection));
       }
 
       @Override

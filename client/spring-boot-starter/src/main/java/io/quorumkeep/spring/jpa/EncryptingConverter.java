@@ -11,6 +11,8 @@ import io.quorumkeep.spring.QuorumkeepSettingsException;
 import jakarta.persistence.AttributeConverter;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Supplier;
 import org.hibernate.annotations.Mutability;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
@@ -27,6 +29,7 @@ public abstract class EncryptingConverter<T> implements AttributeConverter<T, by
       ResolvableType.forClass(EncryptingConverter.class, getClass()).getGeneric(0).toClass();
   private final @Nullable Envelope envelope;
   private final byte[] associatedData;
+  private volatile Supplier<List<Envelope>> others = List::of;
 
   /**
    * Encrypts with this envelope.
@@ -76,7 +79,7 @@ public abstract class EncryptingConverter<T> implements AttributeConverter<T, by
     }
     byte[] plaintext = toBytes(value);
     try {
-      return envelope().encrypt(plaintext, associatedData);
+      return envelopes().writer().encrypt(plaintext, associatedData);
     } finally {
       Arrays.fill(plaintext, (byte) 0);
     }
@@ -87,7 +90,7 @@ public abstract class EncryptingConverter<T> implements AttributeConverter<T, by
     if (column == null) {
       return null;
     }
-    byte[] plaintext = envelope().decrypt(envelopeIn(column), associatedData);
+    byte[] plaintext = envelopes().decrypt(envelopeIn(column), associatedData);
     try {
       return fromBytes(plaintext);
     } finally {
@@ -106,12 +109,16 @@ public abstract class EncryptingConverter<T> implements AttributeConverter<T, by
     return column;
   }
 
-  final Envelope envelope() {
+  final void alsoRead(Supplier<List<Envelope>> envelopes) {
+    others = envelopes;
+  }
+
+  final Envelopes envelopes() {
     if (envelope == null) {
       throw new QuorumkeepSettingsException(
           getClass().getName() + " was not created by Spring, so it has no key");
     }
-    return envelope;
+    return new Envelopes(envelope, others.get());
   }
 
   final byte[] associatedData() {

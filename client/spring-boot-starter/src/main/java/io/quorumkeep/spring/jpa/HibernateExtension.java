@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.spring.jpa;
 
-import java.util.List;
-import org.apache.commons.logging.LogFactory;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.ResourceStreamLocator;
 import org.hibernate.boot.spi.AdditionalMappingContributions;
@@ -41,35 +39,12 @@ public final class HibernateExtension implements AdditionalMappingContributor, I
     if (unit.columns().isEmpty()) {
       return;
     }
-    factory.addObserver(new MultiTableCheck(unit));
-    List<EncryptedColumn> migrating =
-        unit.columns().stream()
-            .filter(
-                column -> column.values() instanceof AttributeCipher cipher && cipher.hasTwoForms())
-            .toList();
-    boolean checksQueries =
-        factory.getSessionFactoryOptions().getCustomSqmTranslatorFactory()
-                instanceof QueryCheckFactory
-            && factory.getJdbcServices().getDialect().getSqmTranslatorFactory() == null;
-    if (!migrating.isEmpty()) {
-      if (!checksQueries) {
-        throw MappingCheck.refusal(
-            migrating.get(0).attribute(),
-            "cannot be migrated with another query translator, because lookups would miss rows",
-            "Copy it to a new column");
-      }
-      MigrationListener listener = new MigrationListener(unit, migrating);
-      EventListenerRegistry listeners =
-          factory.getServiceRegistry().requireService(EventListenerRegistry.class);
-      listeners.appendListeners(EventType.PRE_INSERT, listener);
-      listeners.appendListeners(EventType.PRE_UPDATE, listener);
-      listeners.appendListeners(EventType.PRE_UPSERT, listener);
-    } else if (!checksQueries) {
-      LogFactory.getLog(getClass())
-          .warn(
-              "Hibernate has another query translator, so queries"
-                  + " that compare encrypted attributes are not refused");
-    }
+    CheckingTranslators.install(unit);
+    UpdateListener listener = new UpdateListener(unit);
+    EventListenerRegistry listeners =
+        factory.getServiceRegistry().requireService(EventListenerRegistry.class);
+    listeners.appendListeners(EventType.PRE_UPDATE, listener);
+    listeners.appendListeners(EventType.POST_UPDATE, listener);
   }
 
   @Override

@@ -5,9 +5,9 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.spring.QuorumkeepProperties;
 import io.quorumkeep.spring.QuorumkeepSettingsException;
 import jakarta.persistence.EntityManagerFactory;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
-import org.hibernate.cfg.QuerySettings;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -48,10 +48,6 @@ public final class JpaConfiguration {
                   key -> EncryptingConverter.configured(client.getObject(), settings, key));
           columns.getObject().units().add(unit);
           factory.getJpaPropertyMap().put(PersistenceUnit.SETTING, unit);
-          factory
-              .getJpaPropertyMap()
-              .putIfAbsent(
-                  QuerySettings.SEMANTIC_QUERY_TRANSLATOR, QueryCheckFactory.class.getName());
         }
         return bean;
       }
@@ -79,16 +75,18 @@ public final class JpaConfiguration {
             .distinct()
             .sorted()
             .toList();
-    for (String name :
-        Stream.concat(settings.writePlaintext().stream(), settings.readPlaintext().stream())
-            .toList()) {
+    List<String> steps =
+        Stream.of(settings.writePlaintext(), settings.readPlaintext(), settings.decrypt())
+            .flatMap(names -> names.stream().distinct())
+            .toList();
+    for (String name : Stream.concat(steps.stream(), settings.readRandomized().stream()).toList()) {
       if (!known.contains(name)) {
         throw new QuorumkeepSettingsException(
             "A migration names " + name + ", but the @Encrypted columns are " + known);
       }
-      if (settings.writePlaintext().contains(name) && settings.readPlaintext().contains(name)) {
+      if (Collections.frequency(steps, name) > 1) {
         throw new QuorumkeepSettingsException(
-            name + " is in both quorumkeep.jpa.write-plaintext and read-plaintext");
+            name + " is in several of quorumkeep.jpa.write-plaintext, read-plaintext and decrypt");
       }
     }
   }

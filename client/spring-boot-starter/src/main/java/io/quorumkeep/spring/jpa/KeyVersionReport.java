@@ -12,7 +12,8 @@ import java.util.Map;
  * @param valuesByVersion by names such as {@code namespaces/pay/keys/card/versions/2}. A version
  *     that only the key of a searchable column needs is listed with 0
  * @param plaintext values that are not encrypted
- * @param failed values that could not be read or written
+ * @param failed values that could not be authenticated or still have a former form, plus one for
+ *     each gap, such as a tenant that was not read. Unless this is 0, the report is no all-clear
  * @param failures the first 1,000 of them
  */
 public record KeyVersionReport(
@@ -29,10 +30,10 @@ public record KeyVersionReport(
   }
 
   /**
-   * A value that was left as it is.
+   * A value that was left as it is, or a gap.
    *
    * @param attribute such as {@code org.example.Card.number}
-   * @param row its primary key, or that of its owner if it has none
+   * @param row its primary key, or that of its owner if it has none; empty for a gap
    * @param reason never contains the value
    */
   public record Failure(String attribute, List<Object> row, String reason) {}

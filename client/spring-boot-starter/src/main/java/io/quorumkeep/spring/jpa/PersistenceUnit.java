@@ -1,31 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.spring.jpa;
 
-import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.KeyNames;
 import io.quorumkeep.client.envelope.Envelope;
 import io.quorumkeep.spring.QuorumkeepProperties;
 import io.quorumkeep.spring.QuorumkeepSettingsException;
-import jakarta.persistence.PersistenceException;
-import java.sql.Connection;
-import java.sql.ResultSet;
+import java.lang.ref.WeakReference;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.sql.Types;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hibernate.boot.Metadata;
+import org.hibernate.boot.model.naming.Identifier;
+import org.hibernate.boot.model.relational.QualifiedTableName;
 import org.hibernate.boot.spi.BootstrapContext;
-import org.hibernate.dialect.PostgreSQLDialect;
+import org.hibernate.dialect.Dialect;
 import org.hibernate.engine.config.spi.ConfigurationService;
-import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.jdbc.ReturningWork;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.mapping.PersistentClass;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
@@ -34,21 +37,28 @@ import org.springframework.util.function.SingletonSupplier;
 final class PersistenceUnit {
   static final String SETTING = "quorumkeep.persistence_unit";
 
-  private static final Log LOG = LogFactory.getLog(PersistenceUnit.class);
-  private static final Set<Integer> TEXT_TYPES =
-      Set.of(Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.NCHAR, Types.NVARCHAR, Types.CLOB);
-
   private final QuorumkeepProperties.Jpa settings;
   private final Function<String, Envelope> envelopes;
+  private final Supplier<List<Envelope>> otherKeys;
   private final List<AttributeCipher> ciphers = new CopyOnWriteArrayList<>();
+  private final KeyTables keyTables = new KeyTables(this);
+  private final UniqueIndexes uniqueIndexes = new UniqueIndexes();
+
+  /** By transaction coordinator, which keeps its view alive. */
+  private final Map<Object, WeakReference<KeyView>> views =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
   private volatile List<EncryptedColumn> columns = List.of();
-  private volatile String keyTable = "quorumkeep_column_key";
+  private volatile Map<String, MappedTable> tables = Map.of();
+  private volatile Map<String, List<String>> bindingsBeside = Map.of();
   private volatile @Nullable SessionFactoryImplementor factory;
 
   /** {@code envelopes} takes the name of a key. */
   PersistenceUnit(QuorumkeepProperties.Jpa settings, Function<String, Envelope> envelopes) {
     this.settings = settings;
     this.envelopes = envelopes;
+    this.otherKeys =
+        SingletonSupplier.of(() -> settings.readKeys().stream().map(envelopes).toList());
   }
 
   /** Without the setting, as in AOT processing, the model can be built but nothing encrypted. */
@@ -71,28 +81,86 @@ final class PersistenceUnit {
 
   AttributeCipher newCipher(String attribute, String column, Encrypted declared, boolean isBinary) {
     String binding = declared.binding().isEmpty() ? column : declared.binding();
-    if (binding.indexOf(0) >= 0) {
+    List<String> bindings =
+        Stream.of(binding, declared.readBinding())
+            .filter(each -> !each.isEmpty())
+            .distinct()
+            .toList();
+    if (bindings.stream().anyMatch(each -> each.indexOf(0) >= 0)) {
       throw MappingCheck.refusal(attribute, "has a NUL in its binding", "Remove it");
     }
     String key = declared.key().isEmpty() ? settings.key() : declared.key();
-    Supplier<Envelope> envelope = SingletonSupplier.of(() -> envelopes.apply(key));
-    AttributeCipher.Plaintext plaintext =
-        settings.writePlaintext().contains(binding)
-            ? AttributeCipher.Plaintext.WRITTEN
-            : settings.readPlaintext().contains(binding)
-                ? AttributeCipher.Plaintext.READ
-                : AttributeCipher.Plaintext.REFUSED;
     AttributeCipher cipher =
         new AttributeCipher(
             attribute,
-            binding,
-            envelope,
-            new ColumnKey(binding, envelope, this),
-            declared.searchable(),
-            plaintext,
-            isBinary);
+            new AttributeCipher.Declaration(
+                bindings,
+                KeyNames.expand(key),
+                declared.searchable(),
+                isBinary,
+                plaintextOf(binding),
+                settings.readRandomized().contains(binding)),
+            SingletonSupplier.of(() -> new Envelopes(envelopes.apply(key), otherKeys.get())));
     ciphers.add(cipher);
     return cipher;
+  }
+
+  private AttributeCipher.Plaintext plaintextOf(String binding) {
+    if (settings.decrypt().contains(binding)) {
+      return AttributeCipher.Plaintext.RESTORED;
+    }
+    if (settings.writePlaintext().contains(binding)) {
+      return AttributeCipher.Plaintext.WRITTEN;
+    }
+    return settings.readPlaintext().contains(binding)
+        ? AttributeCipher.Plaintext.READ
+        : AttributeCipher.Plaintext.REFUSED;
+  }
+
+  /** Hibernate's model is complete, but the tables may not exist yet. */
+  void integrate(Metadata metadata, SessionFactoryImplementor built) {
+    factory = built;
+    columns = MappingCheck.run(metadata, built);
+    if (columns.isEmpty()) {
+      return;
+    }
+    tables =
+        metadata.collectTableMappings().stream()
+            .map(table -> MappedTable.of(table, built))
+            .collect(Collectors.toMap(MappedTable::name, table -> table, (one, other) -> one));
+    PersistentClass keys = metadata.getEntityBinding(ColumnKeyRow.class.getName());
+    keyTables.setName(
+        built
+            .getSqlStringGenerationContext()
+            .format(
+                keys != null
+                    ? keys.getTable().getQualifiedTableName()
+                    : new QualifiedTableName(
+                        null, null, Identifier.toIdentifier("quorumkeep_column_key"))));
+    Map<String, List<String>> byEntity = new HashMap<>();
+    Map<String, List<String>> beside = new HashMap<>();
+    for (EncryptedColumn column : columns) {
+      if (column.values() instanceof ConvertedValues converted) {
+        converted.converter().alsoRead(otherKeys);
+      } else if (column.values() instanceof AttributeCipher cipher && cipher.isSearchable()) {
+        List<String> all = byEntity.computeIfAbsent(column.entity(), entity -> new ArrayList<>());
+        all.addAll(cipher.declared().bindings());
+        beside.putIfAbsent(cipher.binding(), all);
+      }
+    }
+    bindingsBeside = beside;
+  }
+
+  /** Checks the settings, the tables and the stored values, and creates the column keys. */
+  void start() {
+    if (!columns.isEmpty()) {
+      columns.forEach(column -> Objects.requireNonNull(column.values().envelopes()));
+      StartCheck.run(this);
+    }
+  }
+
+  QuorumkeepProperties.Jpa settings() {
+    return settings;
   }
 
   List<AttributeCipher> ciphers() {
@@ -103,141 +171,99 @@ final class PersistenceUnit {
     return columns;
   }
 
-  /** Whether the entity, a subclass or Envers's history of it has the column. */
-  boolean belongsTo(EncryptedColumn column, Class<?> entity) {
-    Class<?> owner =
-        factory().getMappingMetamodel().getEntityDescriptor(column.entity()).getMappedClass();
-    return owner.isAssignableFrom(entity)
-        || entity.isAssignableFrom(owner)
-        || column.entity().startsWith(entity.getName() + "_");
+  /** By their names in SQL. */
+  Map<String, MappedTable> tables() {
+    return tables;
   }
 
-  String keyTable() {
-    return keyTable;
+  KeyTables keyTables() {
+    return keyTables;
+  }
+
+  UniqueIndexes uniqueIndexes() {
+    return uniqueIndexes;
+  }
+
+  /** With those of the same entity, so that an insert reads all its keys in one statement. */
+  List<String> bindingsBeside(String binding) {
+    return bindingsBeside.getOrDefault(binding, List.of(binding));
+  }
+
+  List<EncryptedColumn> columnsOf(AttributeCipher cipher) {
+    return columns.stream().filter(column -> cipher.isAlike(column.values())).toList();
+  }
+
+  /** Those of the entity and its subclasses, their history, and all that share a column key. */
+  List<EncryptedColumn> columnsOf(Class<?> entity) {
+    List<EncryptedColumn> own =
+        columns.stream()
+            .filter(
+                column -> {
+                  Class<?> owner = classOf(column);
+                  return owner.isAssignableFrom(entity) || entity.isAssignableFrom(owner);
+                })
+            .toList();
+    Set<List<Object>> seen = new HashSet<>();
+    return columns.stream()
+        .filter(
+            column -> own.stream().anyMatch(each -> each.equals(column) || goesWith(each, column)))
+        .filter(
+            column ->
+                seen.add(
+                    List.of(
+                        column.table().name(),
+                        column.column(),
+                        String.valueOf(column.access().rows()))))
+        .toList();
+  }
+
+  private boolean goesWith(EncryptedColumn one, EncryptedColumn other) {
+    if (one.values() instanceof AttributeCipher own
+        && other.values() instanceof AttributeCipher cipher) {
+      return !Collections.disjoint(own.declared().bindings(), cipher.declared().bindings());
+    }
+    return classOf(other) == Map.class && one.values().isAlike(other.values());
+  }
+
+  private Class<?> classOf(EncryptedColumn column) {
+    return factory().getMappingMetamodel().getEntityDescriptor(column.entity()).getMappedClass();
   }
 
   SessionFactoryImplementor factory() {
     return Objects.requireNonNull(factory, "Hibernate has not started yet");
   }
 
-  /** Hibernate's model is complete, but the tables may not exist yet. */
-  void integrate(Metadata metadata, SessionFactoryImplementor built) {
-    factory = built;
-    columns = MappingCheck.run(metadata, built);
-    PersistentClass keys = metadata.getEntityBinding(ColumnKeyRow.class.getName());
-    if (keys != null) {
-      keyTable =
-          built.getSqlStringGenerationContext().format(keys.getTable().getQualifiedTableName());
-    }
+  Dialect dialect() {
+    return factory().getJdbcServices().getDialect();
   }
 
-  /** Checks the settings and the tables, and loads the column keys while connections are free. */
-  void start() {
-    for (EncryptedColumn column : columns) {
-      Objects.requireNonNull(column.values().envelope());
-      if (column.values() instanceof ConvertedValues) {
-        requireBinary(column);
-      } else if (column.values() instanceof AttributeCipher cipher && cipher.isSearchable()) {
-        try {
-          cipher.key().wrapped();
-        } catch (QuorumkeepException e) {
-          LOG.warn("cannot create the key of " + cipher.binding() + " yet; its first use will", e);
-        }
+  boolean hasSeveralDatabases() {
+    return Store.tenantConnections(this) != null || Store.isRouted(this);
+  }
+
+  @Nullable KeyView openViewOf(SharedSessionContractImplementor session) {
+    WeakReference<KeyView> reference = views.get(session.getTransactionCoordinator());
+    KeyView view = reference == null ? null : reference.get();
+    return view == null || view.hasEnded() ? null : view;
+  }
+
+  /** The view of the session's transaction, or outside of one a new view. */
+  KeyView viewOf(SharedSessionContractImplementor session) throws SQLException {
+    KeyView view = openViewOf(session);
+    if (view == null) {
+      view =
+          new KeyView(
+              this,
+              session.getTenantIdentifierValue(),
+              session.getJdbcCoordinator().getLogicalConnection()::getPhysicalConnection);
+      if (session.isTransactionInProgress()) {
+        session
+            .getTransactionCoordinator()
+            .getLocalSynchronizations()
+            .registerSynchronization(view);
+        views.put(session.getTransactionCoordinator(), new WeakReference<>(view));
       }
     }
-  }
-
-  /** PostgreSQL converts without loss, and the converter reads what it stores. */
-  private void requireBinary(EncryptedColumn column) {
-    if (factory().getJdbcServices().getDialect() instanceof PostgreSQLDialect) {
-      return;
-    }
-    int type;
-    try {
-      type =
-          withConnection(
-              connection ->
-                  query(connection, column, "1 = 0", rows -> rows.getMetaData().getColumnType(1)));
-    } catch (PersistenceException e) {
-      LOG.debug("cannot check the type of " + column.attribute() + "; its table may come later", e);
-      return;
-    }
-    if (TEXT_TYPES.contains(type)) {
-      throw MappingCheck.refusal(
-          column.attribute(),
-          "has a text column, but its converter stores bytes",
-          "Use @Encrypted, which stores text and can migrate existing values");
-    }
-  }
-
-  /** A new key would make the existing values unreadable, and lookups would miss them. */
-  void requireNoKeyNeeded(String binding, Connection connection) throws SQLException {
-    for (EncryptedColumn column : columns) {
-      if (column.values() instanceof AttributeCipher cipher && cipher.binding().equals(binding)) {
-        // A cursor would need a transaction, and LIKE needs text. One row tells for a binary
-        // column.
-        String encrypted =
-            cipher.isBinary() ? " is not null" : " like '" + AttributeCipher.PREFIX + "%'";
-        if (query(
-            connection,
-            column,
-            column.column() + encrypted,
-            rows ->
-                rows.next()
-                    && AttributeCipher.isEncrypted(Objects.requireNonNull(cipher.read(rows, 1))))) {
-          throw MappingCheck.refusal(
-              column.attribute(),
-              "has encrypted values, but " + keyTable + " has no key for " + binding,
-              "Restore that row, or set the former binding."
-                  + " A column that was not searchable must be copied to a new one");
-        }
-        if (cipher.isComparable()
-            && query(connection, column, column.column() + " is not null", ResultSet::next)) {
-          throw MappingCheck.refusal(
-              column.attribute(),
-              "has plaintext values, which lookups would miss",
-              "Migrate it, beginning with quorumkeep.jpa.write-plaintext=" + binding);
-        }
-      }
-    }
-  }
-
-  private interface Reader<T> {
-    T read(ResultSet rows) throws SQLException;
-  }
-
-  private static <T> T query(
-      Connection connection, EncryptedColumn column, String condition, Reader<T> reader)
-      throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.setMaxRows(1);
-      try (ResultSet rows =
-          statement.executeQuery(
-              "select " + column.column() + " from " + column.table() + " where " + condition)) {
-        return reader.read(rows);
-      }
-    }
-  }
-
-  /** Runs with a connection of its own, in auto-commit mode. */
-  <T> T withConnection(ReturningWork<T> work) {
-    JdbcConnectionAccess pool = factory().getJdbcServices().getBootstrapJdbcConnectionAccess();
-    try {
-      Connection connection = pool.obtainConnection();
-      try {
-        boolean autoCommit = connection.getAutoCommit();
-        connection.setAutoCommit(true);
-        try {
-          return work.execute(connection);
-        } finally {
-          connection.setAutoCommit(autoCommit);
-        }
-      } finally {
-        pool.releaseConnection(connection);
-      }
-    } catch (SQLException e) {
-      throw new PersistenceException(
-          "the database refused a statement about encrypted columns: " + e.getMessage(), e);
-    }
+    return view;
   }
 }

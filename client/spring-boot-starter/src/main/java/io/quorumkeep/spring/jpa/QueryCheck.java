@@ -1,445 +1,504 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.spring.jpa;
 
-import java.util.ArrayList;
+import io.quorumkeep.spring.jpa.CheckedStatement.Role;
+import io.quorumkeep.spring.jpa.RowIdentity.Column;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hibernate.engine.spi.LoadQueryInfluencers;
-import org.hibernate.metamodel.mapping.EntityIdentifierMapping;
-import org.hibernate.metamodel.mapping.EntityValuedModelPart;
-import org.hibernate.metamodel.mapping.PluralAttributeMapping;
-import org.hibernate.query.spi.QueryOptions;
-import org.hibernate.query.spi.QueryParameterBindings;
 import org.hibernate.query.sqm.ComparisonOperator;
 import org.hibernate.query.sqm.SetOperator;
-import org.hibernate.query.sqm.internal.DomainParameterXref;
-import org.hibernate.query.sqm.sql.SqmTranslation;
-import org.hibernate.query.sqm.sql.internal.StandardSqmTranslator;
-import org.hibernate.query.sqm.tree.SqmStatement;
-import org.hibernate.query.sqm.tree.domain.SqmBasicValuedSimplePath;
-import org.hibernate.query.sqm.tree.domain.SqmEmbeddedValuedSimplePath;
-import org.hibernate.query.sqm.tree.domain.SqmEntityValuedSimplePath;
-import org.hibernate.query.sqm.tree.domain.SqmPath;
-import org.hibernate.query.sqm.tree.expression.SqmCaseSearched;
-import org.hibernate.query.sqm.tree.expression.SqmCoalesce;
-import org.hibernate.query.sqm.tree.expression.SqmDistinct;
-import org.hibernate.query.sqm.tree.expression.SqmExpression;
-import org.hibernate.query.sqm.tree.expression.SqmFunction;
-import org.hibernate.query.sqm.tree.from.SqmFrom;
-import org.hibernate.query.sqm.tree.insert.SqmInsertStatement;
-import org.hibernate.query.sqm.tree.predicate.SqmComparisonPredicate;
-import org.hibernate.query.sqm.tree.predicate.SqmInListPredicate;
-import org.hibernate.query.sqm.tree.predicate.SqmInSubQueryPredicate;
-import org.hibernate.query.sqm.tree.predicate.SqmMemberOfPredicate;
-import org.hibernate.query.sqm.tree.predicate.SqmNullnessPredicate;
-import org.hibernate.query.sqm.tree.select.SqmDynamicInstantiation;
-import org.hibernate.query.sqm.tree.select.SqmJpaCompoundSelection;
-import org.hibernate.query.sqm.tree.select.SqmQueryGroup;
-import org.hibernate.query.sqm.tree.select.SqmQuerySpec;
-import org.hibernate.query.sqm.tree.select.SqmSelectClause;
-import org.hibernate.query.sqm.tree.update.SqmAssignment;
-import org.hibernate.query.sqm.tree.update.SqmSetClause;
-import org.hibernate.sql.ast.SqlAstWalker;
-import org.hibernate.sql.ast.spi.SqlAstCreationContext;
+import org.hibernate.sql.ast.SqlAstJoinType;
+import org.hibernate.sql.ast.spi.SqlSelection;
+import org.hibernate.sql.ast.tree.AbstractMutationStatement;
+import org.hibernate.sql.ast.tree.AbstractUpdateOrDeleteStatement;
+import org.hibernate.sql.ast.tree.MutationStatement;
 import org.hibernate.sql.ast.tree.Statement;
+import org.hibernate.sql.ast.tree.cte.CteColumn;
+import org.hibernate.sql.ast.tree.cte.CteContainer;
+import org.hibernate.sql.ast.tree.cte.CteStatement;
+import org.hibernate.sql.ast.tree.delete.DeleteStatement;
 import org.hibernate.sql.ast.tree.expression.ColumnReference;
 import org.hibernate.sql.ast.tree.expression.Expression;
+import org.hibernate.sql.ast.tree.expression.SqlSelectionExpression;
+import org.hibernate.sql.ast.tree.from.NamedTableReference;
+import org.hibernate.sql.ast.tree.from.QueryPartTableReference;
+import org.hibernate.sql.ast.tree.from.TableGroup;
+import org.hibernate.sql.ast.tree.from.TableGroupJoin;
+import org.hibernate.sql.ast.tree.from.TableReference;
+import org.hibernate.sql.ast.tree.from.TableReferenceJoin;
+import org.hibernate.sql.ast.tree.from.UnionTableReference;
+import org.hibernate.sql.ast.tree.from.ValuesTableReference;
+import org.hibernate.sql.ast.tree.insert.ConflictClause;
 import org.hibernate.sql.ast.tree.insert.InsertSelectStatement;
 import org.hibernate.sql.ast.tree.predicate.ComparisonPredicate;
-import org.hibernate.sql.ast.tree.predicate.InListPredicate;
-import org.hibernate.sql.ast.tree.predicate.InSubQueryPredicate;
-import org.hibernate.sql.ast.tree.predicate.NullnessPredicate;
+import org.hibernate.sql.ast.tree.predicate.GroupedPredicate;
+import org.hibernate.sql.ast.tree.predicate.Junction;
 import org.hibernate.sql.ast.tree.predicate.Predicate;
 import org.hibernate.sql.ast.tree.select.QueryGroup;
 import org.hibernate.sql.ast.tree.select.QueryPart;
 import org.hibernate.sql.ast.tree.select.QuerySpec;
-import org.hibernate.sql.ast.tree.select.SelectClause;
+import org.hibernate.sql.ast.tree.select.SelectStatement;
 import org.hibernate.sql.ast.tree.select.SortSpecification;
 import org.hibernate.sql.ast.tree.update.Assignment;
+import org.hibernate.sql.ast.tree.update.UpdateStatement;
 import org.jspecify.annotations.Nullable;
 
-/** Translates a query as Hibernate does, and refuses it if SQL would compute with a ciphertext. */
-final class QueryCheck<T extends Statement> extends StandardSqmTranslator<T> {
-  private static final String IN_JAVA = "Load the rows, and do that in Java";
+/**
+ * Checks the finished SQL tree of a statement, so that it gives what it would give on plaintext.
+ * This class has the clauses, and {@link ExpressionCheck} what is in them.
+ */
+final class QueryCheck {
+  private final PersistenceUnit unit;
+  private final CheckedStatement rules;
+  private final ExpressionCheck expressions;
+  private final Map<String, List<MappedTable>> tablesByAlias = new HashMap<>();
+  private final Map<Column, Operand> derivedColumns = new HashMap<>();
+  private final Map<String, Derived> commonTables = new HashMap<>();
+  private final Set<Object> checked = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  private final SqmStatement<?> query;
+  /** What a query selects. */
+  record Result(List<Operand> row, RowIdentity identity) {}
 
-  /** The encrypted attributes that the query names, and that no rule has allowed yet. */
-  private final List<SqmPath<?>> pending = new ArrayList<>();
+  private record Derived(List<String> names, Result result) {}
 
-  private final Set<Object> ids = Collections.newSetFromMap(new IdentityHashMap<>());
-
-  /** A converter does not know its attribute. */
-  private final Map<StoredValues, String> names = new HashMap<>();
-
-  QueryCheck(
-      SqmStatement<?> query,
-      QueryOptions options,
-      DomainParameterXref parameters,
-      QueryParameterBindings bindings,
-      LoadQueryInfluencers influencers,
-      SqlAstCreationContext context,
-      boolean deduplicates) {
-    super(query, options, parameters, bindings, influencers, context, deduplicates);
-    this.query = query;
+  private QueryCheck(PersistenceUnit unit) {
+    this.unit = unit;
+    this.rules = new CheckedStatement(unit);
+    this.expressions = new ExpressionCheck(unit, this, rules);
   }
 
-  @Override
-  public SqmTranslation<T> translate() {
-    SqmTranslation<T> translation = super.translate();
-    if (query instanceof SqmInsertStatement<?> source
-        && translation.getSqlAst() instanceof InsertSelectStatement insert) {
-      pending.removeAll(source.getInsertionTargetPaths());
-      if (insert.getSourceSelectStatement() != null) {
-        checkAssigned(
-            insert.getTargetColumns(), Operands.selectedBy(insert.getSourceSelectStatement()));
-      } else {
-        insert
-            .getValuesList()
-            .forEach(
-                row ->
-                    checkAssigned(insert.getTargetColumns(), Operands.ofAll(row.getExpressions())));
-      }
+  /** Refuses the statement, or makes its lookups find all forms of a value. */
+  static CheckedStatement run(PersistenceUnit unit, Statement statement) {
+    QueryCheck check = new QueryCheck(unit);
+    List<Operand> row = check.statement(statement).row();
+    if (statement instanceof SelectStatement select) {
+      check.requireReadable(
+          row, select.getQueryPart().getFirstQuerySpec().getSelectClause().getSqlSelections());
     }
-    refusePending(0);
-    return translation;
+    return check.rules;
   }
 
-  @Override
-  public Expression visitBasicValuedPath(SqmBasicValuedSimplePath<?> path) {
-    return noted(path, super.visitBasicValuedPath(path));
-  }
-
-  @Override
-  public Expression visitEmbeddableValuedPath(SqmEmbeddedValuedSimplePath<?> path) {
-    return noted(path, super.visitEmbeddableValuedPath(path));
-  }
-
-  private Expression noted(SqmPath<?> path, Expression sql) {
-    if (sql.getExpressionType() instanceof EntityIdentifierMapping) {
-      ids.add(path);
-    }
-    for (StoredValues values : Operands.encryptedIn(Operands.of(sql))) {
-      pending.add(path);
-      names.put(
-          values, values instanceof AttributeCipher cipher ? cipher.attribute() : nameOf(path));
-    }
-    return sql;
-  }
-
-  private static String nameOf(SqmPath<?> path) {
-    return path.getNavigablePath().getFullPath().replaceAll("\\([^)]*\\)", "");
-  }
-
-  private List<SqmPath<?>> since(int mark) {
-    return pending.subList(mark, pending.size());
-  }
-
-  private void refusePending(int mark) {
-    if (pending.size() > mark) {
-      throw MappingCheck.refusal(
-          nameOf(pending.get(mark)),
-          "cannot be sorted, matched or passed to a function in a query",
-          IN_JAVA);
-    }
-  }
-
-  @Override
-  public SelectClause visitSelectClause(SqmSelectClause clause) {
-    int mark = pending.size();
-    SelectClause sql = super.visitSelectClause(clause);
-    if (pending.size() > mark) {
-      clause
-          .getSelections()
-          .forEach(each -> since(mark).removeAll(resultsOf(each.getSelectableNode())));
-    }
-    return sql;
-  }
-
-  /** The nodes whose values reach the caller unchanged. */
-  private static List<?> resultsOf(@Nullable Object node) {
-    Stream<?> parts;
-    if (node instanceof SqmDynamicInstantiation<?> call) {
-      parts = call.getArguments().stream().map(each -> each.getSelectableNode());
-    } else if (node instanceof SqmJpaCompoundSelection<?> tuple) {
-      parts = tuple.getSelectionItems().stream();
-    } else if (node instanceof SqmCaseSearched<?> choice) {
-      parts =
-          Stream.concat(
-              choice.getWhenFragments().stream().map(each -> each.getResult()),
-              Stream.ofNullable(choice.getOtherwise()));
-    } else if (node instanceof SqmCoalesce<?> coalesce) {
-      parts = coalesce.getArguments().stream();
-    } else if (node instanceof SqmFunction<?> call && call.getFunctionName().equals("coalesce")) {
-      parts = call.getArguments().stream();
-    } else {
-      return Stream.ofNullable(node).toList();
-    }
-    return parts.flatMap(each -> resultsOf(each).stream()).toList();
-  }
-
-  @Override
-  public Expression visitFunction(SqmFunction<?> function) {
-    int mark = pending.size();
-    Expression sql = super.visitFunction(function);
-    if (pending.size() > mark && function.getFunctionName().equals("count")) {
-      if (function.getArguments().get(0) instanceof SqmDistinct<?> distinct) {
-        requireComparable(Operands.of((Expression) distinct.getExpression().accept(this)));
-        since(mark).removeAll(List.of(distinct.getExpression()));
-      }
-      since(mark).removeAll(function.getArguments());
-    }
-    if (!function.getFunctionName().equals("coalesce")) {
-      refusePending(mark);
-    }
-    return sql;
-  }
-
-  @Override
-  public NullnessPredicate visitIsNullPredicate(SqmNullnessPredicate predicate) {
-    int mark = pending.size();
-    NullnessPredicate sql = super.visitIsNullPredicate(predicate);
-    since(mark).removeAll(resultsOf(predicate.getExpression()));
-    return sql;
-  }
-
-  @Override
-  public List<Expression> visitGroupByClause(List<SqmExpression<?>> clause) {
-    int mark = pending.size();
-    List<Expression> sql = super.visitGroupByClause(clause);
-    since(mark).removeAll(clause);
-    if (clause.stream().noneMatch(this::identifiesRow)) {
-      requireComparable(Operands.ofAll(sql));
-    }
-    return sql;
-  }
-
-  @Override
-  public QuerySpec visitQuerySpec(SqmQuerySpec<?> spec) {
-    int mark = pending.size();
-    QuerySpec sql = super.visitQuerySpec(spec);
-    refusePending(mark);
-    checkPart(spec, sql, spec.isDistinct());
-    return sql;
-  }
-
-  @Override
-  public QueryGroup visitQueryGroup(SqmQueryGroup<?> group) {
-    int mark = pending.size();
-    QueryGroup sql = super.visitQueryGroup(group);
-    refusePending(mark);
-    checkPart(group.getFirstQuerySpec(), sql, group.getSetOperator() != SetOperator.UNION_ALL);
-    return sql;
-  }
-
-  private void checkPart(SqmQuerySpec<?> first, QueryPart sql, boolean comparesRows) {
-    if (names.isEmpty()) {
+  /** Hibernate reads each result by the type that it has inferred for the first query. */
+  private void requireReadable(List<Operand> row, List<SqlSelection> selections) {
+    if (row.size() != selections.size()) {
+      row.forEach(rules::requirePlain);
       return;
     }
-    if (comparesRows
-        && first.getSelectClause().getSelections().stream()
-            .flatMap(each -> resultsOf(each.getSelectableNode()).stream())
-            .noneMatch(this::identifiesRow)) {
-      requireComparable(Operands.selectedBy(sql));
+    for (int i = 0; i < row.size(); i++) {
+      StoredValues reader = SqlTree.declaredBy(selections.get(i).getExpression());
+      Operand result = row.get(i);
+      if (reader instanceof AttributeCipher cipher && cipher.readsPlaintext()) {
+        result = new Operand(result.encrypted(), false, result.parameters(), result.inputs(), null);
+      }
+      rules.requireAlike(
+          result,
+          reader,
+          reader instanceof AttributeCipher cipher && cipher.allowsLookups()
+              ? Role.COMPARED
+              : Role.WRITTEN);
     }
-    if (sql.hasSortSpecifications()) {
-      List<Expression> sorted =
-          sql.getSortSpecifications().stream().map(SortSpecification::getSortExpression).toList();
-      for (StoredValues values : Operands.encryptedIn(Operands.ofAll(sorted))) {
-        throw refusal(values, "cannot be sorted in a query", IN_JAVA);
+  }
+
+  private Result statement(Statement statement) {
+    if (statement instanceof SelectStatement select) {
+      return select(select);
+    }
+    AbstractMutationStatement mutation = (AbstractMutationStatement) statement;
+    RowIdentity identity = new RowIdentity();
+    commonTables(mutation);
+    table(mutation.getTargetTable(), identity);
+    if (mutation instanceof AbstractUpdateOrDeleteStatement restricted) {
+      restricted.getFromClause().getRoots().forEach(root -> group(root, identity));
+      expressions.requirePlain(mutation, restricted.getRestriction());
+    }
+    if (mutation instanceof UpdateStatement update) {
+      update(update, update.getAssignments());
+    } else if (mutation instanceof InsertSelectStatement insert) {
+      insert(insert);
+    } else if (!(mutation instanceof DeleteStatement)) {
+      SqlTree.childrenOf(mutation).forEach(child -> expressions.requirePlain(mutation, child));
+    }
+    return new Result(expressions.ofAll(mutation, mutation.getReturningColumns()), identity);
+  }
+
+  private void insert(InsertSelectStatement insert) {
+    if (insert.getSourceSelectStatement() != null) {
+      assign(insert.getTargetColumns(), part(insert.getSourceSelectStatement()).row());
+    } else {
+      insert
+          .getValuesList()
+          .forEach(
+              values ->
+                  assign(
+                      insert.getTargetColumns(),
+                      expressions.ofAll(values, values.getExpressions())));
+    }
+    Set<String> given = namesOf(insert.getTargetColumns());
+    for (EncryptedColumn column : columnsOf(insert)) {
+      if (column.access().hasDefault() && !given.contains(Sql.bare(column.column()))) {
+        throw MappingCheck.refusal(
+            column.attribute(),
+            "would get its column's default, which is not encrypted",
+            "Insert it as a parameter");
+      }
+    }
+    ConflictClause conflict = insert.getConflictClause();
+    if (conflict != null) {
+      update(insert, conflict.getAssignments());
+      expressions.requirePlain(conflict, conflict.getPredicate());
+    }
+  }
+
+  private void update(MutationStatement statement, List<Assignment> assignments) {
+    Set<String> assigned = new HashSet<>();
+    for (Assignment each : assignments) {
+      assign(
+          each.getAssignable().getColumnReferences(),
+          expressions.of(each, each.getAssignedValue()));
+      assigned.addAll(namesOf(each.getAssignable().getColumnReferences()));
+    }
+    for (EncryptedColumn column : columnsOf(statement)) {
+      if (column.values() instanceof AttributeCipher cipher
+          && cipher.allowsLookups()
+          && !assigned.contains(Sql.bare(column.column()))) {
+        rules.beforeEachExecution(
+            view -> {
+              if (!cipher.hasOneForm(view)
+                  && !Collections.disjoint(
+                      assigned, unit.uniqueIndexes().columnsWith(column, view.connection()))) {
+                throw cipher.refusal(
+                    "is being rewritten, so its unique index could miss a duplicate of this statement",
+                    "Change the entities");
+              }
+            });
       }
     }
   }
 
-  /** Then a ciphertext is compared only with itself. */
-  private boolean identifiesRow(Object node) {
-    return node instanceof SqmFrom<?, ?>
-        || node instanceof SqmEntityValuedSimplePath<?>
-        || ids.contains(node);
+  private List<EncryptedColumn> columnsOf(MutationStatement statement) {
+    return unit.columns().stream()
+        .filter(each -> each.table().name().equals(statement.getTargetTable().getTableExpression()))
+        .toList();
   }
 
-  private void requireComparable(List<Expression> operands) {
-    for (StoredValues values : Operands.encryptedIn(operands)) {
-      if (!values.isComparable()) {
-        throw refusal(
-            values,
-            "cannot be compared, because equal values have different ciphertexts",
-            MappingCheck.SEARCHABLE);
+  private static Set<String> namesOf(List<ColumnReference> columns) {
+    return columns.stream()
+        .map(each -> Sql.bare(each.getColumnExpression()))
+        .collect(Collectors.toSet());
+  }
+
+  private void assign(List<ColumnReference> targets, List<Operand> values) {
+    for (int i = 0; i < targets.size(); i++) {
+      Operand value =
+          targets.size() == values.size()
+              ? values.get(i)
+              : values.stream().reduce(Operand.NULL, Operand::or);
+      StoredValues target = SqlTree.declaredBy(targets.get(i));
+      if (target != null) {
+        rules.met(target, targets.get(i).getColumnExpression());
+      }
+      rules.requireAlike(value, target, Role.WRITTEN);
+      if (target instanceof AttributeCipher cipher && cipher.isSearchable()) {
+        // A copy could bring a former form into a row that reEncrypt has passed.
+        rules.requireComparable(value);
       }
     }
   }
 
-  @Override
-  public ComparisonPredicate visitComparisonPredicate(SqmComparisonPredicate predicate) {
-    int mark = pending.size();
-    ComparisonPredicate sql = super.visitComparisonPredicate(predicate);
-    if (names.isEmpty()) {
-      return sql;
+  Result select(SelectStatement select) {
+    commonTables(select);
+    return part(select.getQueryPart());
+  }
+
+  private void commonTables(CteContainer container) {
+    for (CteStatement common : container.getCteStatements().values()) {
+      if (!checked.add(common)) {
+        continue;
+      }
+      List<CteColumn> columns = common.getCteTable().getCteColumns();
+      List<String> names = columns.stream().map(CteColumn::getColumnExpression).toList();
+      if (common.isRecursive()) {
+        List<Operand> assumed =
+            columns.stream()
+                .map(
+                    each ->
+                        Operand.of(
+                            new Column("", each.getColumnExpression()),
+                            EncryptedColumn.valuesOf(each.getJdbcMapping())))
+                .toList();
+        commonTables.put(
+            common.getCteTable().getTableExpression(),
+            new Derived(names, new Result(assumed, new RowIdentity())));
+      }
+      Result result = statement(common.getCteDefinition());
+      for (int i = 0; common.isRecursive() && i < result.row().size(); i++) {
+        CteColumn column = columns.get(i);
+        rules.requireAlike(
+            result.row().get(i), EncryptedColumn.valuesOf(column.getJdbcMapping()), Role.WRITTEN);
+        if (common.getCycleColumns() != null && common.getCycleColumns().contains(column)) {
+          rules.requireComparable(result.row().get(i));
+        }
+        if (common.getSearchBySpecifications() != null
+            && common.getSearchBySpecifications().stream()
+                .anyMatch(each -> each.getCteColumn().equals(column))) {
+          rules.requirePlain(result.row().get(i));
+        }
+      }
+      commonTables.put(common.getCteTable().getTableExpression(), new Derived(names, result));
     }
-    Expression left = sql.getLeftHandExpression();
-    Expression right = sql.getRightHandExpression();
-    boolean isEquality =
-        sql.getOperator() == ComparisonOperator.EQUAL
-            || sql.getOperator() == ComparisonOperator.NOT_EQUAL;
-    if (!isEquality) {
-      for (StoredValues values : Operands.encryptedIn(Operands.ofAll(List.of(left, right)))) {
-        throw refusal(values, "can at most be tested with =, <> and in", IN_JAVA);
+  }
+
+  Result part(QueryPart part) {
+    Result result =
+        part instanceof QueryGroup group ? combination(group) : specification((QuerySpec) part);
+    for (SortSpecification sort :
+        part.hasSortSpecifications()
+            ? part.getSortSpecifications()
+            : List.<SortSpecification>of()) {
+      expressions.requirePlain(sort, sort.getSortExpression());
+      if (part instanceof QueryGroup
+          && sort.getSortExpression() instanceof SqlSelectionExpression reference) {
+        rules.requirePlain(result.row().get(reference.getSelection().getValuesArrayPosition()));
       }
     }
-    boolean isReversed = Operands.isValue(Operands.of(left).get(0));
-    Expression column = isReversed ? right : left;
-    List<Expression> forms = checkEqual(mark, column, List.of(isReversed ? left : right));
-    if (forms.size() == 1) {
-      return sql;
+    expressions.requirePlain(part, part.getOffsetClauseExpression());
+    expressions.requirePlain(part, part.getFetchClauseExpression());
+    return result;
+  }
+
+  private Result combination(QueryGroup group) {
+    List<Result> parts = group.getQueryParts().stream().map(this::part).toList();
+    if (parts.size() == 1) {
+      return parts.get(0);
     }
-    InListPredicate either =
-        new InListPredicate(
-            column,
-            forms,
-            sql.getOperator() == ComparisonOperator.NOT_EQUAL,
-            sql.getExpressionType());
-    // This method must return a comparison. It is rendered as the list.
-    return new ComparisonPredicate(left, sql.getOperator(), right, sql.getExpressionType()) {
-      @Override
-      public void accept(SqlAstWalker walker) {
-        either.accept(walker);
+    List<Operand> row = merged(parts.stream().map(Result::row).toList());
+    for (int i = 0; group.getSetOperator() != SetOperator.UNION_ALL && i < row.size(); i++) {
+      Set<@Nullable Object> cells = new HashSet<>();
+      for (Result part : parts) {
+        cells.add(
+            i < part.row().size() ? part.identity().cellOf(part.row(), part.row().get(i)) : null);
       }
-    };
-  }
-
-  @Override
-  public Predicate visitInListPredicate(SqmInListPredicate<?> predicate) {
-    int mark = pending.size();
-    Predicate sql = super.visitInListPredicate(predicate);
-    if (names.isEmpty() || !(sql instanceof InListPredicate list)) {
-      return sql;
-    }
-    List<Expression> forms = checkEqual(mark, list.getTestExpression(), list.getListExpressions());
-    return forms.size() == list.getListExpressions().size()
-        ? list
-        : new InListPredicate(
-            list.getTestExpression(), forms, list.isNegated(), list.getExpressionType());
-  }
-
-  @Override
-  public InSubQueryPredicate visitInSubQueryPredicate(SqmInSubQueryPredicate<?> predicate) {
-    int mark = pending.size();
-    InSubQueryPredicate sql = super.visitInSubQueryPredicate(predicate);
-    if (!names.isEmpty()) {
-      checkEqual(mark, sql.getTestExpression(), List.of(sql.getSubQuery()));
-    }
-    return sql;
-  }
-
-  @Override
-  public Predicate visitMemberOfPredicate(SqmMemberOfPredicate predicate) {
-    Predicate sql = super.visitMemberOfPredicate(predicate);
-    if (determineValueMapping(predicate.getPluralPath()) instanceof PluralAttributeMapping plural
-        && !(plural.getElementDescriptor() instanceof EntityValuedModelPart)) {
-      plural
-          .getElementDescriptor()
-          .forEachJdbcType(
-              (index, mapping) -> {
-                if (EncryptedColumn.valuesOf(mapping) != null) {
-                  throw MappingCheck.refusal(
-                      nameOf(predicate.getPluralPath()),
-                      "cannot be tested with member of",
-                      "Join the collection, and test a searchable attribute with =");
-                }
-              });
-    }
-    return sql;
-  }
-
-  /**
-   * Allows a test for equality, and returns the candidates in all forms that the table may have.
-   */
-  private List<Expression> checkEqual(int mark, Expression tested, List<Expression> candidates) {
-    List<Expression> own = Operands.of(tested);
-    List<Expression> all =
-        Stream.concat(own.stream(), Operands.ofAll(candidates).stream()).toList();
-    if (Operands.encryptedIn(all).isEmpty()) {
-      return candidates;
-    }
-    List<Expression> forms = new ArrayList<>(candidates);
-    boolean hasTwoForms =
-        own.size() == 1
-            && Operands.valuesOf(own.get(0)) instanceof AttributeCipher cipher
-            && cipher.hasTwoForms();
-    for (Expression candidate : candidates) {
-      List<Expression> other = Operands.of(candidate);
-      if (hasTwoForms && Operands.isValue(other.get(0))) {
-        forms.add(
-            Operands.otherForm(
-                other.get(0), Objects.requireNonNull(Operands.mappingOf(own.get(0)))));
-      } else {
-        requireComparable(all);
+      if (cells.size() > 1 || cells.contains(null)) {
+        compareRows(row.get(i));
       }
-      requireAlike(own, other);
     }
-    since(mark).clear();
-    return forms;
+    return new Result(row, new RowIdentity());
   }
 
-  /** Otherwise the database would compare or store a plaintext as if it were a ciphertext. */
-  private void requireAlike(List<? extends Expression> left, List<Expression> right) {
-    for (int i = 0; i < Math.min(left.size(), right.size()); i++) {
-      List<Expression> pair = List.of(left.get(i), right.get(i));
-      for (StoredValues values : Operands.encryptedIn(pair)) {
-        if (!pair.stream()
-            .allMatch(
-                each ->
-                    Operands.isNull(each)
-                        || (Operands.isPlain(each) && Operands.isAlike(values, each)))) {
-          throw refusal(values, "meets a value that is not encrypted like it", "Use a parameter");
+  private void compareRows(Operand operand) {
+    if (operand.isEncrypted()) {
+      rules.requireComparable(operand);
+    } else if (operand.parameters().size() > 1) {
+      // Encryption could make equal parameters differ.
+      rules.requirePlain(operand);
+    }
+  }
+
+  private static List<Operand> merged(List<List<Operand>> rows) {
+    return IntStream.range(0, rows.stream().mapToInt(List::size).max().orElse(0))
+        .mapToObj(
+            i ->
+                rows.stream()
+                    .filter(row -> i < row.size())
+                    .map(row -> row.get(i))
+                    .reduce(Operand.NULL, Operand::or))
+        .toList();
+  }
+
+  private Result specification(QuerySpec query) {
+    RowIdentity identity = new RowIdentity();
+    query.getFromClause().getRoots().forEach(root -> group(root, identity));
+    equalities(query.getWhereClauseRestrictions(), identity::add);
+    expressions.requirePlain(query, query.getWhereClauseRestrictions());
+    expressions.requirePlain(query, query.getHavingClauseRestrictions());
+    List<Operand> row = expressions.ofAll(query, query.getSelectClause().getSqlSelections());
+    List<Operand> keys = expressions.ofAll(query, query.getGroupByClauseExpressions());
+    for (List<Operand> compared :
+        query.getSelectClause().isDistinct() ? List.of(keys, row) : List.of(keys)) {
+
+      for (Operand each : compared) {
+        if (!each.isEncrypted() || !identity.determines(compared, each)) {
+          compareRows(each);
+        }
+      }
+    }
+    return new Result(row, identity);
+  }
+
+  /** Returns the aliases of the group's own tables. */
+  private Set<String> group(TableGroup group, RowIdentity identity) {
+    Set<String> own = new HashSet<>();
+    if (!group.isInitialized()) {
+      return own;
+    }
+    if (!group.isVirtual() && group.getPrimaryTableReference() != null) {
+      own.add(table(group.getPrimaryTableReference(), identity));
+      for (TableReferenceJoin join : List.copyOf(group.getTableReferenceJoins())) {
+        own.add(table(join.getJoinedTableReference(), identity));
+        equalities(
+            join.getPredicate(),
+            (premises, consequence) -> {
+              identity.add(premises, consequence);
+              premises.forEach(each -> identity.addSameRow(consequence, each));
+            });
+        expressions.requirePlain(join, join.getPredicate());
+      }
+    }
+    for (TableGroupJoin join :
+        Stream.concat(
+                group.getNestedTableGroupJoins().stream(), group.getTableGroupJoins().stream())
+            .toList()) {
+      if (join.getJoinedGroup().isInitialized()) {
+        Set<String> joined = group(join.getJoinedGroup(), identity);
+        equalities(
+            join.getPredicate(),
+            (premises, consequence) -> {
+              if (join.getJoinType() == SqlAstJoinType.INNER
+                  || (join.getJoinType() == SqlAstJoinType.LEFT
+                      && joined.contains(consequence.alias()))) {
+                identity.add(premises, consequence);
+              }
+            });
+        expressions.requirePlain(join, join.getPredicate());
+      }
+    }
+    if (group.isFetched()) {
+      // Its rows become parts of their owners, and are no results.
+      own.forEach(alias -> identity.add(Set.of(), Column.wholeRow(alias)));
+    }
+    return own;
+  }
+
+  /** Reports each column that a condition ties to another column, or to a value. */
+  private static void equalities(
+      @Nullable Predicate condition, BiConsumer<Set<Column>, Column> found) {
+    if (condition instanceof Junction all && all.getNature() == Junction.Nature.CONJUNCTION) {
+      all.getPredicates().forEach(each -> equalities(each, found));
+    } else if (condition instanceof GroupedPredicate grouped) {
+      equalities(grouped.getSubPredicate(), found);
+    } else if (condition instanceof ComparisonPredicate test
+        && test.getOperator() == ComparisonOperator.EQUAL) {
+      List<Expression> sides = List.of(test.getLeftHandExpression(), test.getRightHandExpression());
+      for (int i = 0; i < 2; i++) {
+        if (ExpressionCheck.bare(sides.get(i)) instanceof ColumnReference tied) {
+          if (ExpressionCheck.bare(sides.get(1 - i)) instanceof ColumnReference other) {
+            found.accept(Set.of(nameOf(other)), nameOf(tied));
+          } else if (ExpressionCheck.isValue(sides.get(1 - i))
+              && SqlTree.declaredBy(tied) == null) {
+            found.accept(Set.of(), nameOf(tied));
+          }
         }
       }
     }
   }
 
-  @Override
-  public List<Assignment> visitSetClause(SqmSetClause clause) {
-    int mark = pending.size();
-    List<Assignment> sql = super.visitSetClause(clause);
-    for (SqmAssignment<?> each : clause.getAssignments()) {
-      since(mark).removeAll(List.of(each.getTargetPath()));
-      since(mark).removeAll(resultsOf(each.getValue()));
+  /** Returns its alias. */
+  private String table(TableReference table, RowIdentity identity) {
+    String alias = String.valueOf(table.getIdentificationVariable());
+    List<MappedTable> mapped = List.of();
+    Derived derived = null;
+    if (table instanceof NamedTableReference named) {
+      derived = commonTables.get(named.getTableExpression());
+      mapped =
+          table instanceof UnionTableReference
+              ? unit.tables().values().stream()
+                  .filter(
+                      each ->
+                          named
+                              .getTableExpression()
+                              .matches("(?s)(.* )?" + Pattern.quote(each.name()) + "([ )].*)?"))
+                  .toList()
+              : Stream.ofNullable(unit.tables().get(named.getTableExpression())).toList();
+    } else if (table instanceof QueryPartTableReference query) {
+      derived = new Derived(query.getColumnNames(), select(query.getStatement()));
+    } else if (table instanceof ValuesTableReference values) {
+      derived =
+          new Derived(
+              values.getColumnNames(),
+              new Result(
+                  merged(
+                      values.getValuesList().stream()
+                          .map(row -> expressions.ofAll(row, row.getExpressions()))
+                          .toList()),
+                  new RowIdentity()));
+    } else {
+      SqlTree.childrenOf(table).forEach(child -> expressions.requirePlain(table, child));
     }
-    sql.forEach(
-        each ->
-            checkAssigned(
-                each.getAssignable().getColumnReferences(), Operands.of(each.getAssignedValue())));
-    return sql;
+    derivedColumns.keySet().removeIf(each -> each.alias().equals(alias));
+    tablesByAlias.put(alias, mapped);
+    for (MappedTable each : mapped) {
+      identity.addTable(alias, each, mapped.size() > 1);
+    }
+    if (derived != null) {
+      List<Operand> row = derived.result().row();
+      List<String> names =
+          Objects.requireNonNullElse(derived.names(), List.<String>of()).stream()
+              .limit(row.size())
+              .map(Sql::bare)
+              .toList();
+      for (int i = 0; i < names.size(); i++) {
+        derivedColumns.put(new Column(alias, names.get(i)), row.get(i));
+      }
+      identity.addDerived(alias, names, row, derived.result().identity());
+    }
+    return alias;
   }
 
-  /** The converters have always let a statement copy a ciphertext. */
-  private void checkAssigned(List<ColumnReference> targets, List<Expression> values) {
-    for (int i = 0; i < Math.min(targets.size(), values.size()); i++) {
-      if (Operands.valuesOf(targets.get(i)) instanceof AttributeCipher cipher
-          && cipher.hasTwoForms()
-          && !Operands.isNull(values.get(i))) {
-        throw refusal(
-            cipher,
-            "cannot be set by a bulk statement during its migration",
-            "Change the entities");
-      }
-      if (!(Operands.valuesOf(targets.get(i)) instanceof ConvertedValues)) {
-        requireAlike(targets.subList(i, i + 1), values.subList(i, i + 1));
-      }
-    }
+  Set<String> aliases() {
+    return Set.copyOf(tablesByAlias.keySet());
   }
 
-  private RuntimeException refusal(StoredValues values, String problem, String advice) {
-    String name =
-        values instanceof AttributeCipher cipher
-            ? cipher.attribute()
-            : names.getOrDefault(values, "in this query");
-    return MappingCheck.refusal(name, problem, advice);
+  /** A column of a derived table is what was selected into it, whatever Hibernate has inferred. */
+  Operand column(ColumnReference reference) {
+    Column name = nameOf(reference);
+    if (reference.isColumnExpressionFormula()) {
+      fragment(reference.getColumnExpression());
+    }
+    Operand derived = derivedColumns.get(name);
+    if (derived != null) {
+      return derived.as(name);
+    }
+    StoredValues values = SqlTree.declaredBy(reference);
+    if (values != null) {
+      rules.met(values, reference.getColumnExpression());
+    }
+    return Operand.of(name, values);
+  }
+
+  private static Column nameOf(ColumnReference reference) {
+    return new Column(
+        String.valueOf(reference.getQualifier()), Sql.bare(reference.getColumnExpression()));
+  }
+
+  /** SQL from a mapping may only test an encrypted column of its own entity for null. */
+  void fragment(String sql) {
+    tablesByAlias.forEach(
+        (alias, tables) -> {
+          for (EncryptedColumn column : unit.columns()) {
+            if (tables.contains(column.table())
+                && Pattern.compile(
+                        "\\b"
+                            + Pattern.quote(Sql.bare(alias + "." + column.column()))
+                            + "\\b(?!\\s+is\\s+(not\\s+)?null)")
+                    .matcher(Sql.bare(sql))
+                    .find()) {
+              throw MappingCheck.refusal(
+                  column.attribute(),
+                  "is in a @Formula, @SQLRestriction or @Filter, which would see its ciphertext",
+                  "Use a query with a parameter, or do that in Java");
+            }
+          }
+        });
   }
 }

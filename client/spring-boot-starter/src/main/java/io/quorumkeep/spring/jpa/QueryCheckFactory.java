@@ -1,20 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.spring.jpa;
 
+import java.util.Objects;
 import org.hibernate.engine.spi.LoadQueryInfluencers;
 import org.hibernate.query.spi.QueryOptions;
 import org.hibernate.query.spi.QueryParameterBindings;
 import org.hibernate.query.sqm.internal.DomainParameterXref;
 import org.hibernate.query.sqm.sql.SqmTranslator;
 import org.hibernate.query.sqm.sql.SqmTranslatorFactory;
+import org.hibernate.query.sqm.sql.StandardSqmTranslatorFactory;
 import org.hibernate.query.sqm.tree.SqmDmlStatement;
 import org.hibernate.query.sqm.tree.select.SqmSelectStatement;
 import org.hibernate.sql.ast.spi.SqlAstCreationContext;
 import org.hibernate.sql.ast.tree.MutationStatement;
 import org.hibernate.sql.ast.tree.select.SelectStatement;
-import org.jspecify.annotations.Nullable;
 
-/** Checks HQL and criteria queries, unless the dialect needs a translator of its own. */
+/**
+ * Translates as Hibernate does. It remains for settings that name it: the starter checks queries
+ * whichever translator they have.
+ */
 public final class QueryCheckFactory implements SqmTranslatorFactory {
   /** For Hibernate. */
   public QueryCheckFactory() {}
@@ -28,11 +32,8 @@ public final class QueryCheckFactory implements SqmTranslatorFactory {
       LoadQueryInfluencers influencers,
       SqlAstCreationContext context,
       boolean deduplicates) {
-    SqmTranslatorFactory own = ofDialect(context);
-    return own == null
-        ? new QueryCheck<>(
-            statement, options, parameters, bindings, influencers, context, deduplicates)
-        : own.createSelectTranslator(
+    return ofDialect(context)
+        .createSelectTranslator(
             statement, options, parameters, bindings, influencers, context, deduplicates);
   }
 
@@ -44,21 +45,13 @@ public final class QueryCheckFactory implements SqmTranslatorFactory {
       QueryParameterBindings bindings,
       LoadQueryInfluencers influencers,
       SqlAstCreationContext context) {
-    SqmTranslatorFactory own = ofDialect(context);
-    return own == null
-        ? new QueryCheck<MutationStatement>(
-            statement,
-            options,
-            parameters,
-            bindings,
-            influencers,
-            context,
-            /* deduplicates= */ false)
-        : own.createMutationTranslator(
-            statement, options, parameters, bindings, influencers, context);
+    return ofDialect(context)
+        .createMutationTranslator(statement, options, parameters, bindings, influencers, context);
   }
 
-  private static @Nullable SqmTranslatorFactory ofDialect(SqlAstCreationContext context) {
-    return context.getSessionFactory().getJdbcServices().getDialect().getSqmTranslatorFactory();
+  private static SqmTranslatorFactory ofDialect(SqlAstCreationContext context) {
+    return Objects.requireNonNullElseGet(
+        context.getSessionFactory().getJdbcServices().getDialect().getSqmTranslatorFactory(),
+        StandardSqmTranslatorFactory::new);
   }
 }

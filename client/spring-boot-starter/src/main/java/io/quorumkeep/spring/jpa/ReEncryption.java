@@ -12,174 +12,232 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
-/** One pass over encrypted columns, with SQL, because Hibernate writes no unchanged value. */
+/** Rewrites and counts encrypted columns, with SQL, because Hibernate writes no unchanged value. */
 final class ReEncryption {
-  private static final int MAX_FAILURES = 1_000;
+  private static final int MAX_REASONS = 1_000;
 
   private final Consumer<KeyVersionReport> progress;
-  private final Map<String, Long> versions = new HashMap<>();
-  private final List<KeyVersionReport.Failure> failures = new ArrayList<>();
-  private long read;
-  private long rewritten;
-  private long plaintext;
-  private long failed;
+  private final Tally soFar = new Tally();
+  private final Tally tally = new Tally();
 
-  @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Change(Row row, byte[] next) {}
+  /** Why the database refused a row. The count reports it, if the row is still as it was. */
+  private final Map<List<Object>, String> reasons = new HashMap<>();
+
+  private final Set<List<String>> generationsInUse = new HashSet<>();
 
   ReEncryption(Consumer<KeyVersionReport> progress) {
     this.progress = progress;
   }
 
   KeyVersionReport report() {
-    return new KeyVersionReport(read, rewritten, versions, plaintext, failed, failures);
+    return tally.report();
   }
 
-  KeyVersionReport withVersionsOf(KeyVersionReport counted) {
-    return new KeyVersionReport(
-        read, rewritten, counted.valuesByVersion(), counted.plaintext(), failed, failures);
-  }
-
-  /** Returns how many values were read so far. */
-  long count(EncryptedColumn column, Connection connection) throws SQLException {
-    if (column.values() instanceof AttributeCipher cipher && cipher.isSearchable()) {
-      versions.putIfAbsent(cipher.key().reload(connection), 0L);
+  void run(
+      PersistenceUnit unit, List<EncryptedColumn> columns, Coverage.Scope scope, boolean rewrites) {
+    columns.forEach(column -> requirePossible(column, rewrites));
+    Coverage coverage = new Coverage(unit, columns, scope, tally);
+    KeyReplacement keys = new KeyReplacement(unit, columns, coverage, tally);
+    if (rewrites) {
+      columns.forEach(column -> column.values().envelopes().writer().refresh());
+      keys.begin();
+      coverage
+          .stores()
+          .forEach(
+              (store, found) -> found.forEach(column -> store.run(view -> rewrite(column, view))));
     }
-    ColumnPages pages = pages(column, connection);
-    for (List<Row> page = pages.next(); !page.isEmpty(); page = pages.next()) {
-      for (Row row : page) {
-        read++;
-        try {
-          String version = column.values().versionOf(row.stored());
-          if (version == null) {
-            plaintext++;
-          } else {
-            versions.merge(version, 1L, Long::sum);
-          }
-        } catch (QuorumkeepException | PersistenceException e) {
-          fail(column, row, e);
-        }
-      }
-    }
-    return read;
+    coverage
+        .stores()
+        .forEach(
+            (store, found) ->
+                found.forEach(
+                    column ->
+                        store.run(
+                            view ->
+                                count(
+                                    column,
+                                    view,
+                                    coverage.stores().size() == 1
+                                        ? ""
+                                        : "in " + store.name() + ": "))));
+    keys.retire((binding, id) -> generationsInUse.contains(List.of(binding, id)));
+    keys.report();
   }
 
-  /** Returns how many values were rewritten so far. */
-  long rewrite(EncryptedColumn column, Connection connection) throws SQLException {
-    StoredValues values = column.values();
-    if (values instanceof AttributeCipher cipher
-        && cipher.plaintext() == AttributeCipher.Plaintext.WRITTEN) {
-      throw MappingCheck.refusal(
-          column.attribute(),
+  private static void requirePossible(EncryptedColumn column, boolean rewrites) {
+    if (column.obstacle() != null) {
+      throw new PersistenceException(
+          "The encrypted attribute " + column.attribute() + " " + column.obstacle() + ".");
+    }
+    if (rewrites
+        && column.values() instanceof AttributeCipher cipher
+        && cipher.declared().plaintext() == AttributeCipher.Plaintext.WRITTEN) {
+      throw cipher.refusal(
           "is still written as plaintext",
           "Deploy quorumkeep.jpa.read-plaintext=" + cipher.binding() + " first");
     }
-    ColumnPages pages = pages(column, connection);
-    String current = values.envelope().refresh();
-    if (values instanceof AttributeCipher cipher && cipher.isSearchable()) {
-      cipher.key().rewrap(connection, current);
-    }
-    for (List<Row> page = pages.next(); !page.isEmpty(); page = pages.next()) {
-      loadDataKeys(values, page, current);
-      List<Change> changes = new ArrayList<>();
-      for (Row row : page) {
-        read++;
-        try {
-          byte[] next = values.rewrite(row.stored(), current, connection);
-          if (next != null) {
-            changes.add(new Change(row, next));
-          }
-        } catch (QuorumkeepException | PersistenceException e) {
-          fail(column, row, e);
-        }
-      }
-      write(column, changes, connection);
-      progress.accept(report());
-    }
-    return rewritten;
   }
 
-  private static ColumnPages pages(EncryptedColumn column, Connection connection) {
-    if (column.isLob()) {
-      throw MappingCheck.refusal(
-          column.attribute(),
-          "is a @Lob, which SQL cannot compare and set",
-          "Rewrite it with Envelope.reEncryptAll");
+  private void count(EncryptedColumn column, KeyView view, String where) throws SQLException {
+    // A value that is not committed yet may need an earlier version.
+    OpenTransactions.awaitWriters(view, column.table().name())
+        .ifPresent(reason -> tally.gap(column.attribute(), where + reason));
+    ColumnPages pages = new ColumnPages(column, view.connection());
+    for (List<Row> page = pages.next(); !page.isEmpty(); page = pages.next()) {
+      loadDataKeys(column.values(), page);
+      view.forget();
+      for (Row row : page) {
+        tally.read();
+        String problem = count(column, row, view);
+        if (problem != null) {
+          tally.fail(column, row.key(), where + problem);
+        }
+      }
     }
-    return new ColumnPages(column, connection);
+  }
+
+  private @Nullable String count(EncryptedColumn column, Row row, KeyView view)
+      throws SQLException {
+    StoredValues values = column.values();
+    try {
+      boolean writesPlaintext = false;
+      if (values instanceof AttributeCipher cipher) {
+        writesPlaintext = cipher.writesPlaintext();
+        String id = cipher.generationOf(row.stored());
+        for (ColumnKey key : cipher.keys()) {
+          if (id != null && view.find(key, id) != null) {
+            generationsInUse.add(List.of(key.binding(), id));
+          }
+        }
+      }
+      String version = values.versionOf(row.stored(), view);
+      tally.needs(version, 1);
+      boolean isAsDeclared =
+          values.verify(row.stored(), view) || version == null || writesPlaintext;
+      return reasons.getOrDefault(
+          identityOf(column, row),
+          isAsDeclared
+              ? null
+              : "the value has a former binding, column key or form. Call reEncrypt");
+    } catch (QuorumkeepException | PersistenceException e) {
+      requireOfRow(e);
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  private static List<Object> identityOf(EncryptedColumn column, Row row) {
+    return List.of(column, row.key(), Arrays.hashCode(row.stored()));
+  }
+
+  private void rewrite(EncryptedColumn column, KeyView view) throws SQLException {
+    ColumnPages pages = new ColumnPages(column, view.connection());
+    for (List<Row> page = pages.next(); !page.isEmpty(); page = pages.next()) {
+      loadDataKeys(column.values(), page);
+      view.forget();
+      String current = column.values().envelopes().protectingVersion();
+      List<Row> outdated = new ArrayList<>();
+      for (Row row : page) {
+        soFar.read();
+        try {
+          byte[] envelope = column.values().envelopeIn(row.stored());
+          if (!column.values().verify(row.stored(), view)
+              || (envelope != null && !Envelope.keyVersion(envelope).equals(current))) {
+            outdated.add(row);
+          }
+        } catch (QuorumkeepException | PersistenceException e) {
+          requireOfRow(e);
+          soFar.fail(column, row.key(), String.valueOf(e.getMessage()));
+        }
+      }
+      write(column, outdated, view);
+      progress.accept(soFar.report());
+    }
   }
 
   /** In one call instead of one for each. */
-  private static void loadDataKeys(StoredValues values, List<Row> page, String current) {
+  private static void loadDataKeys(StoredValues values, List<Row> page) {
     try {
-      List<EncryptedData> old = new ArrayList<>();
+      Map<Envelope, List<EncryptedData>> byKey = new HashMap<>();
       for (Row row : page) {
         byte[] envelope = values.envelopeIn(row.stored());
-        if (envelope != null && !Envelope.keyVersion(envelope).equals(current)) {
-          old.add(new EncryptedData(envelope, values.associatedData()));
+        if (envelope != null) {
+          byKey
+              .computeIfAbsent(values.envelopes().readerOf(envelope), key -> new ArrayList<>())
+              .add(new EncryptedData(envelope, values.associatedData()));
         }
       }
-      values.envelope().decryptAll(old).forEach(each -> Arrays.fill(each, (byte) 0));
+      byKey.forEach((key, all) -> key.decryptAll(all).forEach(each -> Arrays.fill(each, (byte) 0)));
     } catch (QuorumkeepException | PersistenceException e) {
       requireOfRow(e);
       LogFactory.getLog(ReEncryption.class).debug("trying each value of a batch by itself", e);
     }
   }
 
-  private void write(EncryptedColumn column, List<Change> changes, Connection connection)
-      throws SQLException {
-    if (changes.isEmpty()) {
+  private void write(EncryptedColumn column, List<Row> rows, KeyView view) throws SQLException {
+    if (rows.isEmpty()) {
       return;
     }
     try {
-      rewritten += commit(column, changes, connection);
-    } catch (SQLException e) {
-      if (changes.size() > 1) {
-        for (Change change : changes) {
-          write(column, List.of(change), connection);
+      long changed =
+          commit(
+              column, rows, new KeyView(view.unit(), view.location().tenant(), view::connection));
+      soFar.rewrote(changed);
+      tally.rewrote(changed);
+    } catch (SQLException | PersistenceException e) {
+      if (rows.size() > 1) {
+        for (Row row : rows) {
+          write(column, List.of(row), view);
         }
-      } else if (String.valueOf(e.getSQLState()).matches("2[23].*|40.*")) {
+        return;
+      }
+      String reason = String.valueOf(e.getMessage());
+      if (e instanceof SQLException refused) {
         // The database's message may quote the value.
-        fail(
-            column,
-            changes.get(0).row(),
-            "the database refused the new value with SQLSTATE "
-                + e.getSQLState()
-                + ": it may be too long, a duplicate, or locked");
-      } else {
-        throw e;
+        reason = "the database refused the new value with SQLSTATE " + refused.getSQLState();
+        if (!Sql.hasState(refused, "2[23].*|40.*|55P03|HYT00")) {
+          throw new SQLException(column.attribute() + ": " + reason, refused.getSQLState());
+        }
+        reason += ": it may be too long, a duplicate, or locked";
+      }
+      soFar.fail(column, rows.get(0).key(), reason);
+      if (reasons.size() < MAX_REASONS) {
+        reasons.put(identityOf(column, rows.get(0)), reason);
       }
     }
   }
 
   /** The old value is in the condition, so a concurrent change is not overwritten. */
-  private static long commit(EncryptedColumn column, List<Change> changes, Connection connection)
+  private static long commit(EncryptedColumn column, List<Row> rows, KeyView view)
       throws SQLException {
-    String sql =
-        String.format(
-            Locale.ROOT,
-            "update %s set %s = ? where %s = ? and %s",
-            column.table(),
-            column.column(),
-            column.column(),
-            ColumnPages.sameKey(column));
+    Connection connection = view.connection();
+    StoredValues values = column.values();
     connection.setAutoCommit(false);
-    try (PreparedStatement update = connection.prepareStatement(sql)) {
-      for (Change change : changes) {
-        column.values().bind(update, 1, change.next());
-        column.values().bind(update, 2, change.row().stored());
-        for (int i = 0; i < change.row().key().size(); i++) {
-          update.setObject(i + 3, change.row().key().get(i));
-        }
+    try (PreparedStatement update =
+        connection.prepareStatement(column.update("= ? and " + ColumnPages.sameKey(column)))) {
+      if (Sql.isPostgres(connection)) {
+        // A batch gives up before the database would end a deadlock, perhaps by failing a request.
+        Sql.update(connection, "set local lock_timeout = " + (rows.size() > 1 ? 100 : 10_000));
+      }
+      for (Row row : rows) {
+        List<Object> parameters =
+            new ArrayList<>(
+                List.of(
+                    values.toJdbc(values.rewrite(row.stored(), view)),
+                    values.toJdbc(row.stored())));
+        parameters.addAll(row.key());
+        Sql.bind(update, parameters.toArray());
         update.addBatch();
       }
-      long changed = Arrays.stream(update.executeBatch()).filter(rows -> rows != 0).count();
+      long changed = Arrays.stream(update.executeBatch()).filter(count -> count != 0).count();
+      view.beforeCompletion();
       connection.commit();
       return changed;
     } catch (SQLException | RuntimeException e) {
@@ -191,25 +249,9 @@ final class ReEncryption {
   }
 
   /** An outage would fail every row, so it ends the pass. */
-  private static void requireOfRow(RuntimeException failure) {
-    if (failure instanceof QuorumkeepException refused
-        && !(refused instanceof QuorumkeepException.InvalidRequest
-            || refused instanceof QuorumkeepException.FailedPrecondition
-            || refused instanceof QuorumkeepException.NotFound
-            || refused instanceof QuorumkeepException.PermissionDenied)) {
-      throw refused;
-    }
-  }
-
-  private void fail(EncryptedColumn column, Row row, RuntimeException failure) {
-    requireOfRow(failure);
-    fail(column, row, String.valueOf(failure.getMessage()));
-  }
-
-  private void fail(EncryptedColumn column, Row row, String reason) {
-    if (failed++ < MAX_FAILURES) {
-      failures.add(
-          new KeyVersionReport.Failure(column.attribute(), List.copyOf(row.key()), reason));
+  static void requireOfRow(RuntimeException failure) {
+    if (failure instanceof QuorumkeepException cluster && !Envelopes.isRefusal(cluster)) {
+      throw cluster;
     }
   }
 }

@@ -10,9 +10,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.hibernate.cfg.Configuration;
-import org.hibernate.cfg.QuerySettings;
 
-/** Hibernate on H2 as the starter sets it up, without the seconds that Spring takes to start. */
+/** Hibernate as the starter sets it up, without the seconds that Spring takes to start. */
 record Database(EntityManagerFactory factory, EncryptedColumns columns) implements AutoCloseable {
   static final QuorumkeepProperties.Jpa PLAIN = new QuorumkeepProperties.Jpa("pay/card", "");
 
@@ -29,8 +28,6 @@ record Database(EntityManagerFactory factory, EncryptedColumns columns) implemen
             Map.of(
                 PersistenceUnit.SETTING,
                 unit,
-                QuerySettings.SEMANTIC_QUERY_TRANSLATOR,
-                QueryCheckFactory.class.getName(),
                 "hibernate.connection.url",
                 "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1",
                 "hibernate.hbm2ddl.auto",
@@ -74,7 +71,11 @@ record Database(EntityManagerFactory factory, EncryptedColumns columns) implemen
   }
 
   /** Runs HQL, and returns its rows or how many it changed. */
-  String hql(String text, String value) {
+  String hql(String text) {
+    return hql(text, "");
+  }
+
+  String hql(String text, Object value) {
     return get(
         entities -> {
           var query = entities.createQuery(text);

@@ -316,7 +316,7 @@ class EncryptedColumnsTest {
       KeyVersionReport report =
           one.columns().reEncrypt(Account.class, step -> progress.add(step.read()));
 
-      assertThat(report.rewritten()).isEqualTo(449);
+      assertThat(report.rewritten()).isEqualTo(899);
       assertThat(report.failures())
           .singleElement()
           .extracting(KeyVersionReport.Failure::row)
@@ -416,7 +416,6 @@ class EncryptedColumnsTest {
     assertThat(HexFormat.of().formatHex(ciphertext))
         .isEqualTo("d1f22dc99c0824a2359d4489ef77e72c309cf4ce0b278febb9af4e71776e2d00");
     ciphertext[20] ^= 1;
-    assertThatThrownBy(() -> DeterministicCipher.decrypt(key, ciphertext, "a"))
-        .hasMessageContaining("was changed");
+    assertThat(DeterministicCipher.decrypt(key, ciphertext)).isNull();
   }
 }

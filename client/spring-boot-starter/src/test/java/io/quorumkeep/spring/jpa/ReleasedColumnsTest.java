@@ -14,6 +14,9 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.List;
@@ -139,10 +142,21 @@ class ReleasedColumnsTest {
       database.started();
       for (Object entity : entities()) {
         for (Field field : entity.getClass().getDeclaredFields()) {
-          assertValueIsFound(database, field, field.get(entity));
+          boolean isCanonical =
+              entity instanceof SampleEntities.Searchable
+                  && sample.toString().contains(":original:");
+          assertValueIsFound(
+              database, field, isCanonical ? inUtc(field.get(entity)) : field.get(entity));
         }
       }
     }
+  }
+
+  private static Object inUtc(Object value) {
+    if (value instanceof OffsetDateTime time) {
+      return time.withOffsetSameInstant(ZoneOffset.UTC);
+    }
+    return value instanceof ZonedDateTime time ? time.withZoneSameInstant(ZoneOffset.UTC) : value;
   }
 
   private static void assertValueIsFound(Database database, Field field, Object expected) {

@@ -33,8 +33,8 @@ import java.util.TimeZone;
 import java.util.UUID;
 
 /**
- * One value of each supported type, in both kinds of column. Released samples hold these values. A
- * time of day cannot be looked up, so it has no searchable column.
+ * One value of each supported type, in both kinds of column. Released samples hold these values.
+ * Release 0.4 could not look up a time of day, so it has no searchable column.
  */
 final class SampleEntities {
   private static final ZonedDateTime TIME =

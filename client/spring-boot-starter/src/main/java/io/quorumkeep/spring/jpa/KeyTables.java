@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.quorumkeep.spring.jpa;
+
+import io.quorumkeep.client.QuorumkeepException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the key table of each tenant, and has what the transactions of an instance share. */
+final class KeyTables {
+  private static final int MAX_REMEMBERED = 100_000;
+  private static final Duration LEGACY_AGE = Duration.ofSeconds(1);
+
+  private final PersistenceUnit unit;
+  private final Map<Location, String> names = new ConcurrentHashMap<>();
+  private final Set<List<Object>> checked = ConcurrentHashMap.newKeySet();
+  private final Set<Location> written = ConcurrentHashMap.newKeySet();
+  private final Map<String, Legacy> legacy = new ConcurrentHashMap<>();
+  private volatile String name = "quorumkeep_column_key";
+  private volatile @Nullable String qualifiedName;
+
+  /** Where a connection leads, as far as that shows without a statement. */
+  record Location(@Nullable Object tenant, String url) {
+    static Location of(@Nullable Object tenant, Connection connection) throws SQLException {
+      return new Location(tenant, String.valueOf(connection.getMetaData().getURL()));
+    }
+
+    /** A URL can contain a password. */
+    @Override
+    public String toString() {
+      return tenant == null ? "another data source" : "the tenant " + tenant;
+    }
+  }
+
+  /** Release 0.4 used the key in the default database for all tenants. */
+  record Legacy(Generation generation, boolean isWritten, long readNanos) {}
+
+  KeyTables(PersistenceUnit unit) {
+    this.unit = unit;
+  }
+
+  void setName(String name) {
+    this.name = name;
+  }
+
+  /** Takes a connection to the default database. */
+  void start(Connection connection) throws SQLException {
+    String schema = connection.getSchema();
+    if (schema != null && !name.contains(".")) {
+      qualifiedName = Sql.quoted(connection, schema) + "." + name;
+    }
+    for (AttributeCipher cipher : unit.ciphers()) {
+      if (cipher.isSearchable() || unit.hasSeveralDatabases()) {
+        for (ColumnKey key : cipher.keys()) {
+          readLegacy(key.binding(), connection);
+        }
+      }
+    }
+  }
+
+  /** A tenant's own table, or else that of the default schema. Null if it reaches neither. */
+  @Nullable KeyTable at(Location location, Connection connection) throws SQLException {
+    String found = names.get(location);
+    if (found == null) {
+      String shared = qualifiedName;
+      if (Sql.hasTable(connection, name)) {
+        found = name;
+      } else if (shared != null && Sql.hasTable(connection, shared)) {
+        found = shared;
+      } else {
+        return null;
+      }
+      if (names.size() < MAX_REMEMBERED) {
+        names.put(location, found);
+      }
+    }
+    return new KeyTable(found, connection);
+  }
+
+  @Nullable Legacy legacy(ColumnKey key) {
+    Legacy known = legacy.get(key.binding());
+    if (known == null) {
+      return null;
+    }
+    try {
+      key.encrypt(known.generation(), new byte[0]);
+    } catch (QuorumkeepException e) {
+      // It may have been rewrapped. That takes a second connection, so only one caller looks.
+      long now = System.nanoTime();
+      if (Envelopes.isRefusal(e)
+          && now - known.readNanos() > LEGACY_AGE.toNanos()
+          && legacy.replace(
+              key.binding(), known, new Legacy(known.generation(), known.isWritten(), now))) {
+        Store.byDefault(unit).run(view -> readLegacy(key.binding(), view.connection()));
+      }
+    }
+    return legacy.get(key.binding());
+  }
+
+  private void readLegacy(String binding, Connection connection) throws SQLException {
+    KeyTable table = at(Location.of(null, connection), connection);
+    if (table != null) {
+      table
+          .select(List.of(binding, KeyTable.retired(binding, Generation.LEGACY)), "")
+          .forEach(
+              (row, ring) -> {
+                for (Generation each : ring.generations()) {
+                  if (each.isLegacy()) {
+                    boolean isWritten = row.equals(binding) && ring.phase() == KeyRing.Phase.SINGLE;
+                    legacy.put(binding, new Legacy(each, isWritten, System.nanoTime()));
+                  }
+                }
+              });
+    }
+  }
+
+  /** Whether the stored values were found to match this generation. "" stands for no key. */
+  boolean isChecked(Location location, String binding, String id) {
+    return checked.contains(List.<Object>of(location, binding, id));
+  }
+
+  void markChecked(Location location, String binding, String id) {
+    if (checked.size() >= MAX_REMEMBERED) {
+      checked.clear();
+    }
+    checked.remove(List.<Object>of(location, binding, ""));
+    checked.add(List.of(location, binding, id));
+  }
+
+  void markWritten(Location location) {
+    if (!written.contains(location) && written.size() < MAX_REMEMBERED) {
+      written.add(location);
+    }
+  }
+
+  /** Where this instance has written encrypted values. */
+  Set<Location> written() {
+    return Set.copyOf(written);
+  }
+}
