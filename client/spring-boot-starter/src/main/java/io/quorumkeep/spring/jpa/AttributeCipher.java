@@ -33,6 +33,7 @@ final class AttributeCipher implements StoredValues {
   private final Supplier<Envelopes> envelopes;
   private final List<ColumnKey> keys;
   private volatile @Nullable ValueCodec codec;
+  private volatile boolean isConverted;
 
   /**
    * What the annotation and the properties say.
@@ -120,6 +121,15 @@ final class AttributeCipher implements StoredValues {
   /** Hibernate resolves the Java type after it has applied the annotation. */
   void setCodec(ValueCodec codec) {
     this.codec = codec;
+  }
+
+  void setConverted(boolean isConverted) {
+    this.isConverted = isConverted;
+  }
+
+  /** Whether the attribute also has a {@code @Convert}. */
+  boolean isConverted() {
+    return isConverted;
   }
 
   boolean hasCodec() {

@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * one type for all uses of a parameter, so this binds each use by what it meets instead.
  */
 final class CheckedStatement {
-  static final String IN_JAVA = "Load the rows, and do that in Java";
 
   private final PersistenceUnit unit;
   private final Map<Object, Use> uses = new IdentityHashMap<>();
@@ -78,7 +77,7 @@ final class CheckedStatement {
       throw refusal(
           operand.encrypted().get(0),
           "cannot be sorted, matched or passed to a function in a query",
-          IN_JAVA);
+          "Compare a searchable attribute with a parameter, or load the rows and do that in Java");
     }
     use(operand, Role.PLAIN, null);
   }
@@ -117,7 +116,7 @@ final class CheckedStatement {
             view.requireFindable(cipher);
             if (!cipher.hasOneForm(view)) {
               throw cipher.refusal(
-                  "can only be compared with parameters while its column key is replaced",
+                  "can only be looked up by a few thousand parameters while its column key is replaced",
                   "Repeat this when reEncrypt has finished");
             }
           });
@@ -262,9 +261,7 @@ final class CheckedStatement {
 
     private void bindArray(@Nullable Object[] values, AttributeCipher cipher, int index)
         throws SQLException {
-      if (unit.columnsOf(cipher).stream()
-              .anyMatch(each -> each.mapping().getValueConverter() != null)
-          || cipher.isBinary()) {
+      if (cipher.isConverted() || cipher.isBinary()) {
         throw cipher.refusal("cannot be loaded in batches", "Use a query with in");
       }
       List<Object> all = new ArrayList<>();
@@ -294,9 +291,7 @@ final class CheckedStatement {
     private void requireConvertedFor(AttributeCipher cipher, Expression parameter) {
       JdbcMapping type = typeOf(parameter);
       if ((type == null || !cipher.isAlike(EncryptedColumn.valuesOf(type)))
-          && ((type != null && type.getValueConverter() != null)
-              || unit.columnsOf(cipher).stream()
-                  .anyMatch(each -> each.mapping().getValueConverter() != null))) {
+          && ((type != null && type.getValueConverter() != null) || cipher.isConverted())) {
         throw sharedParameter(cipher);
       }
     }

@@ -6,19 +6,28 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates and uses the generations of one binding. Only their envelopes stay in memory. Each use
- * opens the envelope, so it needs a lease, and a revocation reaches it.
+ * Creates and uses the generations of one binding. An opened key is wiped after a few milliseconds,
+ * so its use needs a lease, and a revocation reaches it.
  */
 final class ColumnKey {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int MAX_KNOWN = 10_000;
+
+  /** Long enough for the rows of one result, and short beside the second of a revocation. */
+  private static final long REUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private static final Executor WIPER =
+      CompletableFuture.delayedExecutor(REUSE_NANOS, TimeUnit.NANOSECONDS, Runnable::run);
 
   private final String binding;
   private final Supplier<Envelopes> envelopes;
@@ -27,6 +36,17 @@ final class ColumnKey {
   private final Map<String, Generation> known = new ConcurrentHashMap<>();
 
   private volatile long nextRewrapNanos = System.nanoTime();
+
+  /** Guarded by itself. */
+  private final Map<Generation, Recent<byte[]>> opened = new HashMap<>();
+
+  private volatile @Nullable Recent<String> protecting;
+
+  private record Recent<T>(T value, long nanos) {
+    boolean isFresh() {
+      return System.nanoTime() - nanos < REUSE_NANOS;
+    }
+  }
 
   ColumnKey(String binding, Supplier<Envelopes> envelopes) {
     this.binding = binding;
@@ -95,8 +115,37 @@ final class ColumnKey {
     }
   }
 
+  /** It fails without a lease to encrypt. */
+  String protectingVersion() {
+    Recent<String> last = protecting;
+    if (last == null || !last.isFresh()) {
+      last = new Recent<>(envelopes.get().protectingVersion(), System.nanoTime());
+      protecting = last;
+    }
+    return last.value();
+  }
+
+  /** Returns a copy, which the caller wipes. */
   private byte[] open(Generation generation) {
-    return envelopes.get().decrypt(generation.wrapped(), associatedData(generation));
+    synchronized (opened) {
+      Recent<byte[]> recent = opened.get(generation);
+      if (recent != null && recent.isFresh()) {
+        return recent.value().clone();
+      }
+    }
+    byte[] key = envelopes.get().decrypt(generation.wrapped(), associatedData(generation));
+    Recent<byte[]> kept = new Recent<>(key.clone(), System.nanoTime());
+    synchronized (opened) {
+      opened.put(generation, kept);
+    }
+    WIPER.execute(
+        () -> {
+          synchronized (opened) {
+            opened.remove(generation, kept);
+            Arrays.fill(kept.value(), (byte) 0);
+          }
+        });
+    return key;
   }
 
   private Generation wrapAndWipe(String id, boolean isRewrapped, byte[] key) {

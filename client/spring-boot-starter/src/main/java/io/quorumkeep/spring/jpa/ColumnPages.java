@@ -5,11 +5,14 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +26,12 @@ final class ColumnPages {
   private final Connection connection;
   private @Nullable List<Object> last;
 
+  /**
+   * {@code exactKey} is for statements. A {@code Timestamp}, for one, shifts in a gap of daylight
+   * saving time.
+   */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Row(List<Object> key, byte[] stored) {}
+  record Row(List<Object> key, List<Object> exactKey, byte[] stored) {}
 
   ColumnPages(EncryptedColumn column, Connection connection) {
     this.column = column;
@@ -37,10 +44,10 @@ final class ColumnPages {
     List<Row> page =
         select(last == null ? "1 = 1" : after(last, parameters), parameters, PAGE_ROWS);
     if (!page.isEmpty()) {
-      List<Object> end = page.get(page.size() - 1).key();
+      List<Object> end = page.get(page.size() - 1).exactKey();
       last = end;
       // The elements of a collection without a primary key share a key, and may exceed the page.
-      page.removeIf(row -> Arrays.deepEquals(row.key().toArray(), end.toArray()));
+      page.removeIf(row -> Arrays.deepEquals(row.exactKey().toArray(), end.toArray()));
       page.addAll(select(sameKey(column), end, 0));
       return page.isEmpty() ? next() : page;
     }
@@ -66,11 +73,18 @@ final class ColumnPages {
   private List<Row> select(String condition, List<Object> parameters, int maxRows)
       throws SQLException {
     String keys = String.join(", ", column.keys());
+    boolean isPostgres = Sql.isPostgres(connection);
+    int width = column.keys().size();
+    String texts =
+        IntStream.range(0, isPostgres ? width : 0)
+            .mapToObj(i -> ", cast(" + column.keys().get(i) + " as text) as key_text_" + i)
+            .collect(Collectors.joining());
     String sql =
         "select "
             + column.access().read()
-            + ", "
+            + " as stored_value, "
             + keys
+            + texts
             + column.from()
             + " and ("
             + condition
@@ -84,11 +98,20 @@ final class ColumnPages {
       try (ResultSet found = select.executeQuery()) {
         while ((maxRows == 0 || bytes < PAGE_BYTES) && found.next()) {
           List<Object> key = new ArrayList<>();
-          for (int i = 0; i < column.keys().size(); i++) {
+          List<Object> exact = new ArrayList<>();
+          for (int i = 0; i < width; i++) {
             key.add(found.getObject(i + 2));
+            if (isPostgres) {
+              exact.add(new Sql.Untyped(found.getString(width + i + 2)));
+            } else {
+              exact.add(
+                  key.get(i) instanceof Timestamp
+                      ? found.getObject(i + 2, LocalDateTime.class)
+                      : key.get(i));
+            }
           }
           byte[] stored = Objects.requireNonNull(column.values().read(found, 1));
-          rows.add(new Row(key, stored));
+          rows.add(new Row(key, exact, stored));
           bytes += stored.length;
         }
       }

@@ -28,6 +28,7 @@ final class Coverage {
   private final Map<Store, List<EncryptedColumn>> stores = new LinkedHashMap<>();
   private final Set<KeyTables.Location> locations = new HashSet<>();
   private final Set<TableName> tables = new HashSet<>();
+  private final Set<EncryptedColumn> existing = new HashSet<>();
   private boolean isComplete = true;
 
   private record TableName(String database, String schema, String table) {}
@@ -47,7 +48,7 @@ final class Coverage {
       byDefault.run(view -> add(byDefault, view, stores.isEmpty()));
     }
     for (EncryptedColumn column : columns) {
-      if (stores.values().stream().noneMatch(found -> found.contains(column))) {
+      if (!existing.contains(column)) {
         gap("the table " + column.table().name() + " was not found");
       }
     }
@@ -118,18 +119,37 @@ final class Coverage {
     locations.add(view.location());
     Set<TableName> own = new HashSet<>();
     List<EncryptedColumn> found = new ArrayList<>();
+    List<EncryptedColumn> views = new ArrayList<>();
     for (EncryptedColumn column : columns) {
       if (!Sql.hasTable(connection, column.table().name())) {
         continue;
       }
       TableName table = nameOf(column.table(), connection);
       own.add(table);
+      existing.add(column);
       if (tables.contains(table)) {
         continue;
       }
-      found.add(column);
-      if (Sql.isPostgres(connection)) {
-        requireAllRows(column.table().name(), store, connection);
+      if (is("relkind in ('v', 'f')", column, connection)) {
+        views.add(column);
+      } else {
+        found.add(column);
+      }
+      if (is("row_security_active(oid)", column, connection)) {
+        gap(
+            "row-level security hides rows of "
+                + column.table().name()
+                + " in "
+                + store.name()
+                + ". Pass a data source whose role has BYPASSRLS to forDataSources");
+      }
+    }
+    for (EncryptedColumn each : views) {
+      if (found.stream().noneMatch(table -> table.values().isAlike(each.values()))) {
+        found.add(each);
+        gap(
+            each.table().name()
+                + " is a view or a foreign table, which may hide rows. Map the table too, with the same declaration");
       }
     }
     if (own.isEmpty() && mustHaveTables) {
@@ -139,20 +159,14 @@ final class Coverage {
     stores.put(store, found);
   }
 
-  private void requireAllRows(String table, Store store, Connection connection)
+  private static boolean is(String condition, EncryptedColumn column, Connection connection)
       throws SQLException {
-    String relation = "select 1 from pg_class where oid = to_regclass(?) and ";
-    if (!Sql.strings(connection, relation + "row_security_active(oid)", table).isEmpty()) {
-      gap(
-          "row-level security hides rows of "
-              + table
-              + " in "
-              + store.name()
-              + ". Pass a data source whose role has BYPASSRLS to forDataSources");
-    }
-    if (!Sql.strings(connection, relation + "relkind not in ('r', 'p')", table).isEmpty()) {
-      gap(table + " is a view or a foreign table, which may hide rows. Map the table itself");
-    }
+    return Sql.isPostgres(connection)
+        && !Sql.strings(
+                connection,
+                "select 1 from pg_class where oid = to_regclass(?) and " + condition,
+                column.table().name())
+            .isEmpty();
   }
 
   private static TableName nameOf(MappedTable table, Connection connection) throws SQLException {

@@ -6,9 +6,11 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
+import org.hibernate.dialect.Dialect;
 import org.hibernate.type.descriptor.ValueBinder;
 import org.hibernate.type.descriptor.ValueExtractor;
 import org.hibernate.type.descriptor.WrapperOptions;
+import org.hibernate.type.descriptor.converter.spi.BasicValueConverter;
 import org.hibernate.type.descriptor.java.JavaType;
 import org.hibernate.type.descriptor.jdbc.JdbcLiteralFormatter;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
@@ -41,6 +43,19 @@ final class EncryptedJdbcType implements JdbcType {
   @Override
   public <T> @Nullable JdbcLiteralFormatter<T> getJdbcLiteralFormatter(JavaType<T> type) {
     return null;
+  }
+
+  /** Without a condition from here, Hibernate would allow only the plaintexts of an enum. */
+  @Override
+  public @Nullable String getCheckCondition(
+      String column,
+      JavaType<?> type,
+      @Nullable BasicValueConverter<?, ?> converter,
+      Dialect dialect) {
+    return converter != null
+            && (type.getJavaTypeClass().isEnum() || Boolean.class.equals(type.getJavaType()))
+        ? "1 = 1"
+        : null;
   }
 
   /** Binds a value that is about to be stored. */

@@ -45,15 +45,17 @@ final class EqualRows {
       return;
     }
     for (EncryptedColumn column : view.unit().columnsOf(cipher)) {
-      if (column.use() == EncryptedColumn.Use.MATCHED
-          || !view.unit().uniqueIndexes().columnsWith(column, view.connection()).isEmpty()) {
+      Set<String> indexed = view.unit().uniqueIndexes().columnsWith(column, view.connection());
+      if (column.use() == EncryptedColumn.Use.MATCHED || !indexed.isEmpty()) {
         List<byte[]> forms = cipher.formsOf(value, view);
         List<Object> parameters = new ArrayList<>(List.of(cipher.toJdbc(written)));
         forms.stream()
             .filter(form -> !Arrays.equals(form, written))
             .forEach(form -> parameters.add(cipher.toJdbc(form)));
         if (parameters.size() > 1) {
-          lock(forms);
+          // Rows that differ in another column do not conflict, so waiting twice could add a
+          // deadlock.
+          lock(forms, /* waits= */ locks == 0 || indexed.size() == 1);
           Sql.update(
               view.connection(),
               column.update("in (?" + ", ?".repeat(parameters.size() - 2) + ")"),
@@ -68,7 +70,7 @@ final class EqualRows {
   }
 
   /** Two transactions that insert one value in different forms would not see each other's row. */
-  private void lock(List<byte[]> forms) throws SQLException {
+  private void lock(List<byte[]> forms, boolean waits) throws SQLException {
     OptionalInt hash =
         forms.stream().filter(AttributeCipher::isEncrypted).mapToInt(Arrays::hashCode).min();
     if (hash.isPresent()
@@ -77,7 +79,7 @@ final class EqualRows {
       locks++;
       Sql.strings(
           view.connection(),
-          "select pg_advisory_xact_lock(?, ?)",
+          waits ? "select pg_advisory_xact_lock(?, ?)" : "select pg_try_advisory_xact_lock(?, ?)",
           AttributeCipher.PREFIX.hashCode(),
           hash.getAsInt());
     }

@@ -37,9 +37,12 @@ import org.hibernate.sql.ast.tree.expression.SqlTuple;
 import org.hibernate.sql.ast.tree.predicate.ComparisonPredicate;
 import org.hibernate.sql.ast.tree.predicate.ExistsPredicate;
 import org.hibernate.sql.ast.tree.predicate.FilterPredicate;
+import org.hibernate.sql.ast.tree.predicate.GroupedPredicate;
 import org.hibernate.sql.ast.tree.predicate.InArrayPredicate;
 import org.hibernate.sql.ast.tree.predicate.InListPredicate;
 import org.hibernate.sql.ast.tree.predicate.InSubQueryPredicate;
+import org.hibernate.sql.ast.tree.predicate.Junction;
+import org.hibernate.sql.ast.tree.predicate.NegatedPredicate;
 import org.hibernate.sql.ast.tree.predicate.NullnessPredicate;
 import org.hibernate.sql.ast.tree.predicate.Predicate;
 import org.hibernate.sql.ast.tree.select.QueryPart;
@@ -272,6 +275,14 @@ final class ExpressionCheck {
         && lookUp(test, tested, left.get(0), candidates, isNegated)) {
       return;
     }
+    if (left.stream().anyMatch(Operand::isEncrypted)
+        && candidates.size() == 1
+        && bare(tested) instanceof SqlTuple one
+        && bare(candidates.get(0)) instanceof SqlTuple other
+        && one.getExpressions().size() == other.getExpressions().size()
+        && compareEach(test, one, other, isNegated)) {
+      return;
+    }
     for (Expression candidate : candidates) {
       List<Operand> right = of(test, candidate);
       if (left.size() == right.size()) {
@@ -281,6 +292,22 @@ final class ExpressionCheck {
         Stream.concat(left.stream(), right.stream()).forEach(rules::requirePlain);
       }
     }
+  }
+
+  /** Turns a comparison of tuples into one of their parts, each of which can then be a lookup. */
+  private boolean compareEach(Predicate test, SqlTuple one, SqlTuple other, boolean isNegated) {
+    Junction all = new Junction(Junction.Nature.CONJUNCTION, test.getExpressionType());
+    for (int i = 0; i < one.getExpressions().size(); i++) {
+      all.add(
+          new ComparisonPredicate(
+              one.getExpressions().get(i),
+              ComparisonOperator.EQUAL,
+              other.getExpressions().get(i),
+              test.getExpressionType()));
+    }
+    Predicate parts = isNegated ? new NegatedPredicate(all) : new GroupedPredicate(all);
+    requirePlain(parts, all);
+    return SqlTree.replace(parents.element(), test, parts);
   }
 
   /** Turns a test against parameters into one against all their forms, if that is possible. */
@@ -301,7 +328,7 @@ final class ExpressionCheck {
             .allMatch(each -> isValue(each) && !of(test, each).get(0).isPlain())) {
       return false;
     }
-    rules.requireAlike(column, cipher, Role.COMPARED);
+    rules.requireAlike(column.readBy(cipher), cipher, Role.COMPARED);
     rules.hasLookup();
     if (candidates.get(0) instanceof LookupParameter) {
       // A tree can have a node twice, and can be translated twice.
@@ -313,7 +340,11 @@ final class ExpressionCheck {
             > (limit > 0 ? limit / 2 : MAX_LOOKUP_PARAMETERS)) {
       return false;
     }
-    JdbcMapping mapping = unit.columnsOf(cipher).get(0).mapping();
+    JdbcMapping mapping =
+        unit.factory()
+            .getTypeConfiguration()
+            .getBasicTypeRegistry()
+            .getRegisteredType(cipher.isBinary() ? "binary" : "string");
     List<Expression> forms = new ArrayList<>();
     for (Expression candidate : candidates) {
       for (int form = 0; form < cipher.maxForms(); form++) {

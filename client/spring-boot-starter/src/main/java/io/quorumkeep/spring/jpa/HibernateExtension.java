@@ -36,7 +36,7 @@ public final class HibernateExtension implements AdditionalMappingContributor, I
       Metadata metadata, BootstrapContext context, SessionFactoryImplementor factory) {
     PersistenceUnit unit = PersistenceUnit.of(context);
     unit.integrate(metadata, factory);
-    if (unit.columns().isEmpty()) {
+    if (unit.columns().isEmpty() && unit.ciphers().isEmpty()) {
       return;
     }
     CheckingTranslators.install(unit);

@@ -99,7 +99,7 @@ final class KeyReplacement {
   private @Nullable String obstacle(AttributeCipher cipher, KeyRing ring) {
     if (unit.columnsOf(cipher).stream()
         .anyMatch(each -> each.use() == EncryptedColumn.Use.REFERENCED)) {
-      return "An ID or the target of a foreign key cannot be rewritten, so give the entity a generated ID";
+      return "An ID or the target of a foreign key cannot be rewritten, so use and refer to a generated ID";
     }
     if (ring.written().isLegacy() && !unit.settings().replaceLegacyKeys()) {
       return "Once no instance of release 0.4 runs, set quorumkeep.jpa.replace-legacy-keys=true";

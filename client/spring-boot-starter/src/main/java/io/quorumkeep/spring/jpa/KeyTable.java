@@ -3,6 +3,7 @@ package io.quorumkeep.spring.jpa;
 
 import jakarta.persistence.PersistenceException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The table of column keys, through one connection. */
 record KeyTable(String name, Connection connection) {
   static final int MAX_LENGTH = 1024;
+  private static final int INSERT_SECONDS = 30;
 
   /** The name of the row of a generation that lookups no longer find. */
   static String retired(String binding, String id) {
@@ -53,8 +55,11 @@ record KeyTable(String name, Connection connection) {
   /** Returns what the row has afterward, because another instance may be first. */
   KeyRing insert(String row, KeyRing ring) throws SQLException {
     String sql = "insert into " + name + " (binding, envelope) values (?, ?)";
-    try {
-      Sql.inSavepoint(connection, () -> Sql.update(connection, sql, row, textOf(ring)));
+    try (PreparedStatement insert = connection.prepareStatement(sql)) {
+      // The transaction that is first may be one that this thread has suspended.
+      insert.setQueryTimeout(INSERT_SECONDS);
+      Sql.bind(insert, row, textOf(ring));
+      Sql.inSavepoint(connection, insert::executeUpdate);
       return ring;
     } catch (SQLException e) {
       KeyRing first = select(row);

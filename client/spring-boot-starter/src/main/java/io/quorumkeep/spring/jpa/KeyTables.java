@@ -18,7 +18,7 @@ final class KeyTables {
 
   private final PersistenceUnit unit;
   private final Map<Location, String> names = new ConcurrentHashMap<>();
-  private final Set<List<Object>> checked = ConcurrentHashMap.newKeySet();
+
   private final Set<Location> written = ConcurrentHashMap.newKeySet();
   private final Map<String, Legacy> legacy = new ConcurrentHashMap<>();
   private volatile String name = "quorumkeep_column_key";
@@ -50,7 +50,8 @@ final class KeyTables {
 
   /** Takes a connection to the default database. */
   void start(Connection connection) throws SQLException {
-    String schema = connection.getSchema();
+    String schema =
+        connection.getSchema() == null ? connection.getCatalog() : connection.getSchema();
     if (schema != null && !name.contains(".")) {
       qualifiedName = Sql.quoted(connection, schema) + "." + name;
     }
@@ -63,15 +64,18 @@ final class KeyTables {
     }
   }
 
-  /** A tenant's own table, or else that of the default schema. Null if it reaches neither. */
+  /**
+   * That of the default schema, because tenants can share tables. A tenant that cannot reach it
+   * uses its own. Null if it has none.
+   */
   @Nullable KeyTable at(Location location, Connection connection) throws SQLException {
     String found = names.get(location);
     if (found == null) {
       String shared = qualifiedName;
-      if (Sql.hasTable(connection, name)) {
-        found = name;
-      } else if (shared != null && Sql.hasTable(connection, shared)) {
+      if (shared != null && Sql.mayRead(connection, " from " + shared + " where 1 = 0")) {
         found = shared;
+      } else if (Sql.hasTable(connection, name)) {
+        found = name;
       } else {
         return null;
       }
@@ -117,19 +121,6 @@ final class KeyTables {
                 }
               });
     }
-  }
-
-  /** Whether the stored values were found to match this generation. "" stands for no key. */
-  boolean isChecked(Location location, String binding, String id) {
-    return checked.contains(List.<Object>of(location, binding, id));
-  }
-
-  void markChecked(Location location, String binding, String id) {
-    if (checked.size() >= MAX_REMEMBERED) {
-      checked.clear();
-    }
-    checked.remove(List.<Object>of(location, binding, ""));
-    checked.add(List.of(location, binding, id));
   }
 
   void markWritten(Location location) {

@@ -141,20 +141,14 @@ final class KeyView implements Synchronization {
     return retired == null ? null : retired.written();
   }
 
-  /** Tries the stored values when this instance first meets a tenant, or a restored database. */
   void requireFindable(AttributeCipher cipher) throws SQLException {
-    KeyTables tables = unit.keyTables();
-    KeyRing ring = row(cipher.binding());
-    String id = ring == null ? "" : ring.written().id();
-    if (!tables.isChecked(location, cipher.binding(), id)) {
-      boolean isSuccessor =
-          ring != null
-              && ring.phase() == KeyRing.Phase.PREVIOUS
-              && tables.isChecked(location, cipher.binding(), ring.other().id());
-      if (!isSuccessor && !unit.settings().skipStoredValueCheck()) {
-        new StoredValueCheck(this).requireFindable(cipher);
-      }
-      tables.markChecked(location, cipher.binding(), id);
+    if (!unit.settings().skipStoredValueCheck()) {
+      KeyRing ring = row(cipher.binding());
+      unit.checks()
+          .runIfDue(
+              List.of(location, cipher.binding()),
+              ring == null ? List.of("") : ring.ids(),
+              isRepeated -> new StoredValueCheck(this).requireFindable(cipher, isRepeated));
     }
   }
 
@@ -172,7 +166,13 @@ final class KeyView implements Synchronization {
                       || (shared.isWritten() && !unit.settings().replaceLegacyKeys()))
               ? shared.generation()
               : key.generate();
-      ring = table.insert(key.binding(), KeyRing.of(first));
+      try {
+        ring = table.insert(key.binding(), KeyRing.of(first));
+      } catch (SQLException e) {
+        throw cipher.refusal(
+            "has no column key in this database, and cannot create one: " + e.getMessage(),
+            "If another transaction is creating it, repeat this one. reEncrypt creates it beforehand");
+      }
       rows.put(key.binding(), Optional.of(ring));
       hasCreatedKey = true;
     }
@@ -181,7 +181,7 @@ final class KeyView implements Synchronization {
 
   /** Opening a column key needs only the right to decrypt, so this asks for that to protect. */
   Generation toWrite(AttributeCipher cipher) throws SQLException {
-    String version = cipher.envelopes().protectingVersion();
+    String version = cipher.key().protectingVersion();
     Generation generation = ringOrCreate(cipher, cipher.key()).written();
     written.putIfAbsent(cipher, new Written(generation, version, readNanos));
     return generation;

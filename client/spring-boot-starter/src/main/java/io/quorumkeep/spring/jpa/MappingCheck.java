@@ -9,6 +9,7 @@ import java.lang.reflect.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Finds the encrypted columns in Hibernate's model, and refuses those that would go wrong. */
 final class MappingCheck {
@@ -44,6 +46,7 @@ final class MappingCheck {
   private static final Log LOG = LogFactory.getLog(MappingCheck.class);
 
   private final Metadata metadata;
+  private final Supplier<References> references;
   private final SessionFactoryImplementor factory;
   private final List<EncryptedColumn> columns = new ArrayList<>();
 
@@ -77,13 +80,14 @@ final class MappingCheck {
 
   private MappingCheck(Metadata metadata, SessionFactoryImplementor factory) {
     this.metadata = metadata;
+    this.references = SingletonSupplier.of(() -> new References(metadata));
     this.factory = factory;
   }
 
   static List<EncryptedColumn> run(Metadata metadata, SessionFactoryImplementor factory) {
     MappingCheck check = new MappingCheck(metadata, factory);
     metadata.getEntityBindings().forEach(check::entity);
-    metadata.getEntityBindings().forEach(check::requireEncryptedHistory);
+    HistoryCheck.run(metadata, check.columns);
     return List.copyOf(check.columns);
   }
 
@@ -233,7 +237,7 @@ final class MappingCheck {
         place
             .comparedIf(value.isPartitionKey(), Use.MATCHED, "is a partition key", SEARCHABLE)
             .comparedIf(
-                isReferenced(value.getTable(), column),
+                references.get().contains(value.getTable(), column),
                 Use.REFERENCED,
                 "is the target of a foreign key",
                 "Refer to the ID")
@@ -243,7 +247,7 @@ final class MappingCheck {
                 "is unique, but equal values have different ciphertexts",
                 "Declare it @Encrypted(searchable = true)")
             .comparedIf(
-                isHistory && isHistoryOfCollection(place.entity()),
+                isHistory && HistoryCheck.isOfCollection(place.entity()),
                 Use.HISTORY,
                 "is in an audited collection, whose elements Envers compares by value",
                 "Mark the collection @NotAudited, or make its elements entities")
@@ -258,19 +262,6 @@ final class MappingCheck {
     return problem.use();
   }
 
-  /** Only for the elements of a collection does Envers make the type of a change part of the ID. */
-  private static boolean isHistoryOfCollection(PersistentClass history) {
-    return history.getIdentifier() instanceof Component id
-        && id.getProperties().stream()
-            .anyMatch(
-                each ->
-                    each.getValue() instanceof BasicValue
-                        && each.getType()
-                            .getReturnedClass()
-                            .getName()
-                            .equals("org.hibernate.envers.RevisionType"));
-  }
-
   private static void setCodec(BasicValue value, AttributeCipher cipher, Column column) {
     JdbcMapping mapping = value.resolve().getJdbcMapping();
     Class<?> type = mapping.getJdbcJavaType().getJavaTypeClass();
@@ -281,6 +272,7 @@ final class MappingCheck {
         column.getScale() != null
             && (column.getScale() > 0
                 || (column.getPrecision() != null && column.getPrecision() > 0));
+    cipher.setConverted(mapping.getValueConverter() != null);
     cipher.setCodec(
         new ValueCodec(
             cipher.attribute(),
@@ -310,15 +302,6 @@ final class MappingCheck {
             .anyMatch(key -> key.getColumns().contains(column))
         || table.getIndexes().values().stream()
             .anyMatch(index -> index.isUnique() && index.getSelectables().contains(column));
-  }
-
-  private boolean isReferenced(Table table, Column column) {
-    return metadata.collectTableMappings().stream()
-        .flatMap(each -> each.getForeignKeys().values().stream())
-        .anyMatch(
-            key ->
-                table.equals(key.getReferencedTable())
-                    && key.getReferencedColumns().contains(column));
   }
 
   /** Covers the collection that has the value, and collections of the entity that has it. */
@@ -394,25 +377,6 @@ final class MappingCheck {
   private static boolean isEncrypted(Property property) {
     return property.getValue() instanceof BasicValue value
         && EncryptedColumn.valuesOf(value.resolve().getJdbcMapping()) != null;
-  }
-
-  /** Envers generates an entity without a class, whose name contains that of the audited one. */
-  private void requireEncryptedHistory(PersistentClass history) {
-    for (EncryptedColumn column : columns) {
-      if (history.getClassName() == null
-          && history.getEntityName().contains(column.entity() + "_")) {
-        for (Property property : history.getProperties()) {
-          if (property.getName().equals(column.path().replace('.', '_'))
-              && !isEncrypted(property)
-              && column.values() instanceof AttributeCipher) {
-            throw refusal(
-                column.attribute(),
-                "would be plaintext in " + history.getTable().getName(),
-                "Mark it @NotAudited, or use a converter");
-          }
-        }
-      }
-    }
   }
 
   private static void warnWithoutEquals(Class<?> type, Place place) {

@@ -56,6 +56,19 @@ record Operand(
     return new Operand(encrypted, isPlain, parameters, Set.of(named), named);
   }
 
+  /** During a migration, plaintext is one of the forms that a column reads and finds. */
+  Operand readBy(@Nullable StoredValues reader) {
+    return reader instanceof AttributeCipher cipher
+            && cipher.readsPlaintext()
+            && cipher.codec().isText()
+        ? new Operand(encrypted, false, parameters, inputs, column)
+        : this;
+  }
+
+  boolean isNull() {
+    return !isEncrypted() && !isPlain && parameters.isEmpty();
+  }
+
   boolean isEncrypted() {
     return !encrypted.isEmpty();
   }

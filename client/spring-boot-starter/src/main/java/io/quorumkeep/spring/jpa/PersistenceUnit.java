@@ -42,6 +42,7 @@ final class PersistenceUnit {
   private final Supplier<List<Envelope>> otherKeys;
   private final List<AttributeCipher> ciphers = new CopyOnWriteArrayList<>();
   private final KeyTables keyTables = new KeyTables(this);
+  private final CheckSchedule checks = new CheckSchedule();
   private final UniqueIndexes uniqueIndexes = new UniqueIndexes();
 
   /** By transaction coordinator, which keeps its view alive. */
@@ -121,7 +122,7 @@ final class PersistenceUnit {
   void integrate(Metadata metadata, SessionFactoryImplementor built) {
     factory = built;
     columns = MappingCheck.run(metadata, built);
-    if (columns.isEmpty()) {
+    if (columns.isEmpty() && ciphers.isEmpty()) {
       return;
     }
     tables =
@@ -178,6 +179,10 @@ final class PersistenceUnit {
 
   KeyTables keyTables() {
     return keyTables;
+  }
+
+  CheckSchedule checks() {
+    return checks;
   }
 
   UniqueIndexes uniqueIndexes() {

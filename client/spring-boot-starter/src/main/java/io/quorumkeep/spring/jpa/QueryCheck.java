@@ -3,6 +3,7 @@ package io.quorumkeep.spring.jpa;
 
 import io.quorumkeep.spring.jpa.CheckedStatement.Role;
 import io.quorumkeep.spring.jpa.RowIdentity.Column;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -67,6 +68,9 @@ final class QueryCheck {
   private final Map<String, Derived> commonTables = new HashMap<>();
   private final Set<Object> checked = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  private final Set<Column> derivedInputs = new HashSet<>();
+  private int queriesMet;
+
   /** What a query selects. */
   record Result(List<Operand> row, RowIdentity identity) {}
 
@@ -97,10 +101,7 @@ final class QueryCheck {
     }
     for (int i = 0; i < row.size(); i++) {
       StoredValues reader = SqlTree.declaredBy(selections.get(i).getExpression());
-      Operand result = row.get(i);
-      if (reader instanceof AttributeCipher cipher && cipher.readsPlaintext()) {
-        result = new Operand(result.encrypted(), false, result.parameters(), result.inputs(), null);
-      }
+      Operand result = row.get(i).readBy(reader);
       rules.requireAlike(
           result,
           reader,
@@ -134,7 +135,10 @@ final class QueryCheck {
 
   private void insert(InsertSelectStatement insert) {
     if (insert.getSourceSelectStatement() != null) {
-      assign(insert.getTargetColumns(), part(insert.getSourceSelectStatement()).row());
+      assign(
+          insert.getTargetColumns(),
+          part(insert.getSourceSelectStatement()).row(),
+          /* hasSubquery= */ true);
     } else {
       insert
           .getValuesList()
@@ -142,7 +146,8 @@ final class QueryCheck {
               values ->
                   assign(
                       insert.getTargetColumns(),
-                      expressions.ofAll(values, values.getExpressions())));
+                      expressions.ofAll(values, values.getExpressions()),
+                      /* hasSubquery= */ true));
     }
     Set<String> given = namesOf(insert.getTargetColumns());
     for (EncryptedColumn column : columnsOf(insert)) {
@@ -163,9 +168,9 @@ final class QueryCheck {
   private void update(MutationStatement statement, List<Assignment> assignments) {
     Set<String> assigned = new HashSet<>();
     for (Assignment each : assignments) {
-      assign(
-          each.getAssignable().getColumnReferences(),
-          expressions.of(each, each.getAssignedValue()));
+      int before = queriesMet;
+      List<Operand> values = expressions.of(each, each.getAssignedValue());
+      assign(each.getAssignable().getColumnReferences(), values, queriesMet > before);
       assigned.addAll(namesOf(each.getAssignable().getColumnReferences()));
     }
     for (EncryptedColumn column : columnsOf(statement)) {
@@ -198,7 +203,7 @@ final class QueryCheck {
         .collect(Collectors.toSet());
   }
 
-  private void assign(List<ColumnReference> targets, List<Operand> values) {
+  private void assign(List<ColumnReference> targets, List<Operand> values, boolean hasSubquery) {
     for (int i = 0; i < targets.size(); i++) {
       Operand value =
           targets.size() == values.size()
@@ -209,7 +214,11 @@ final class QueryCheck {
         rules.met(target, targets.get(i).getColumnExpression());
       }
       rules.requireAlike(value, target, Role.WRITTEN);
-      if (target instanceof AttributeCipher cipher && cipher.isSearchable()) {
+      Column own = nameOf(targets.get(i));
+      boolean staysInItsRow =
+          Set.of(own, new Column("excluded", own.name())).containsAll(value.inputs())
+              && !hasSubquery;
+      if (target instanceof AttributeCipher cipher && cipher.isSearchable() && !staysInItsRow) {
         // A copy could bring a former form into a row that reEncrypt has passed.
         rules.requireComparable(value);
       }
@@ -244,8 +253,11 @@ final class QueryCheck {
       Result result = statement(common.getCteDefinition());
       for (int i = 0; common.isRecursive() && i < result.row().size(); i++) {
         CteColumn column = columns.get(i);
-        rules.requireAlike(
-            result.row().get(i), EncryptedColumn.valuesOf(column.getJdbcMapping()), Role.WRITTEN);
+        if (derivedInputs.contains(new Column("", column.getColumnExpression()))) {
+          // The recursion was checked on the assumption that the column has its declared type.
+          rules.requireAlike(
+              result.row().get(i), EncryptedColumn.valuesOf(column.getJdbcMapping()), Role.WRITTEN);
+        }
         if (common.getCycleColumns() != null && common.getCycleColumns().contains(column)) {
           rules.requireComparable(result.row().get(i));
         }
@@ -260,6 +272,7 @@ final class QueryCheck {
   }
 
   Result part(QueryPart part) {
+    queriesMet++;
     Result result =
         part instanceof QueryGroup group ? combination(group) : specification((QuerySpec) part);
     for (SortSpecification sort :
@@ -282,18 +295,32 @@ final class QueryCheck {
     if (parts.size() == 1) {
       return parts.get(0);
     }
-    List<Operand> row = merged(parts.stream().map(Result::row).toList());
+    List<Operand> row = new ArrayList<>(merged(parts.stream().map(Result::row).toList()));
     for (int i = 0; group.getSetOperator() != SetOperator.UNION_ALL && i < row.size(); i++) {
       Set<@Nullable Object> cells = new HashSet<>();
       for (Result part : parts) {
         cells.add(
             i < part.row().size() ? part.identity().cellOf(part.row(), part.row().get(i)) : null);
       }
-      if (cells.size() > 1 || cells.contains(null)) {
+      if (isAlwaysNull(group.getSetOperator(), parts, i)) {
+        rules.use(row.set(i, Operand.NULL), Role.PRESENCE, null);
+      } else if (cells.size() > 1 || cells.contains(null)) {
         compareRows(row.get(i));
       }
     }
     return new Result(row, new RowIdentity());
+  }
+
+  private static boolean isAlwaysNull(SetOperator operator, List<Result> parts, int position) {
+    int deciding =
+        switch (operator) {
+          case INTERSECT, INTERSECT_ALL -> parts.size();
+          case EXCEPT, EXCEPT_ALL -> 1;
+          default -> 0;
+        };
+    return parts.stream()
+        .limit(deciding)
+        .anyMatch(part -> position < part.row().size() && part.row().get(position).isNull());
   }
 
   private void compareRows(Operand operand) {
@@ -467,6 +494,7 @@ final class QueryCheck {
     }
     Operand derived = derivedColumns.get(name);
     if (derived != null) {
+      derivedInputs.addAll(derived.inputs());
       return derived.as(name);
     }
     StoredValues values = SqlTree.declaredBy(reference);

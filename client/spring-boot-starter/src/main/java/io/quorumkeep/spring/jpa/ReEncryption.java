@@ -134,7 +134,7 @@ final class ReEncryption {
   }
 
   private static List<Object> identityOf(EncryptedColumn column, Row row) {
-    return List.of(column, row.key(), Arrays.hashCode(row.stored()));
+    return List.of(column, row.exactKey(), Arrays.hashCode(row.stored()));
   }
 
   private void rewrite(EncryptedColumn column, KeyView view) throws SQLException {
@@ -232,7 +232,7 @@ final class ReEncryption {
                 List.of(
                     values.toJdbc(values.rewrite(row.stored(), view)),
                     values.toJdbc(row.stored())));
-        parameters.addAll(row.key());
+        parameters.addAll(row.exactKey());
         Sql.bind(update, parameters.toArray());
         update.addBatch();
       }

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,9 @@ final class Sql {
   interface RowReader<T> {
     T read(ResultSet row) throws SQLException;
   }
+
+  /** A parameter that PostgreSQL parses as the type that it meets. */
+  record Untyped(String text) {}
 
   interface Work<T> {
     T run() throws SQLException;
@@ -56,7 +60,11 @@ final class Sql {
 
   static void bind(PreparedStatement statement, Object... parameters) throws SQLException {
     for (int i = 0; i < parameters.length; i++) {
-      statement.setObject(i + 1, parameters[i]);
+      if (parameters[i] instanceof Untyped untyped) {
+        statement.setObject(i + 1, untyped.text(), Types.OTHER);
+      } else {
+        statement.setObject(i + 1, parameters[i]);
+      }
     }
   }
 
@@ -84,6 +92,19 @@ final class Sql {
     } catch (SQLException e) {
       // PostgreSQL; MySQL and H2; SQL Server; Db2; and Oracle.
       if (hasState(e, "42P01|42S0[234]|S0002|42704") || e.getErrorCode() == 942) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  /** False if the schema, the table, a column or the privilege is missing. */
+  static boolean mayRead(Connection connection, String from) throws SQLException {
+    try {
+      inSavepoint(connection, () -> strings(connection, "select 1" + from));
+      return true;
+    } catch (SQLException e) {
+      if (hasState(e, "42.*|S000.|3F000|90079|55000")) {
         return false;
       }
       throw e;

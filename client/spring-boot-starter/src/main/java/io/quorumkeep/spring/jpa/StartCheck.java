@@ -64,6 +64,8 @@ final class StartCheck {
     for (EncryptedColumn column : view.unit().columns()) {
       requireReversible(column);
       if (!values.isReadable(column)) {
+        LOG.info(
+            "the stored values of " + column.attribute() + " cannot be read, and were not checked");
         continue;
       }
       requireFittingColumn(column);

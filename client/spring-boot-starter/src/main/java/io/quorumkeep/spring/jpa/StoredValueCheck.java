@@ -4,6 +4,7 @@ package io.quorumkeep.spring.jpa;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorumkeep.client.QuorumkeepException;
+import jakarta.persistence.PersistenceException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -11,9 +12,11 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tries stored values against their declaration. The values of one form begin alike, so another
@@ -38,21 +41,7 @@ final class StoredValueCheck {
 
   /** A table may come later, and an application may lack the privilege to read its history. */
   boolean isReadable(EncryptedColumn column) throws SQLException {
-    if (column.obstacle() != null) {
-      return false;
-    }
-    try {
-      Sql.inSavepoint(
-          connection, () -> Sql.strings(connection, "select 1" + column.from() + " and 1 = 0"));
-      return true;
-    } catch (SQLException e) {
-      if (!Sql.hasState(e, "42.*|S000.|3F000|90079")) {
-        throw e;
-      }
-      LOG.info(
-          "the stored values of " + column.attribute() + " were not checked: " + e.getMessage());
-      return false;
-    }
+    return column.obstacle() == null && Sql.mayRead(connection, column.from() + " and 1 = 0");
   }
 
   /** Decrypts a sample, which shows a forgotten rename, another key, and remaining plaintext. */
@@ -112,6 +101,11 @@ final class StoredValueCheck {
    * @return the generations that it saw
    */
   Set<String> requireFindable(AttributeCipher cipher) throws SQLException {
+    return requireFindable(cipher, /* toleratesDamage= */ false);
+  }
+
+  /** One damaged row should not stop a running instance, but rows from an old backup must. */
+  Set<String> requireFindable(AttributeCipher cipher, boolean toleratesDamage) throws SQLException {
     Set<String> live = liveIds(cipher);
     List<byte[]> sample = new ArrayList<>();
     for (EncryptedColumn column : view.unit().columnsOf(cipher)) {
@@ -124,25 +118,38 @@ final class StoredValueCheck {
     live.addAll(liveIds(cipher));
     Set<String> seen = new HashSet<>();
     for (byte[] stored : sample) {
-      String id = cipher.generationOf(stored);
-      if (id != null) {
-        // This refuses a generation that the database does not have.
-        cipher.versionOf(stored, view);
-        seen.add(id);
-      }
-      if (!AttributeCipher.isEncrypted(stored)) {
-        requireKnownText(cipher, stored);
-      } else if (cipher.allowsLookups() && !live.contains(id)) {
-        throw cipher.refusal(
-            "has "
-                + (id == null ? "randomized values" : "values under a retired column key")
-                + ", which lookups would miss",
-            "Set quorumkeep.jpa.read-randomized="
-                + cipher.binding()
-                + " until reEncrypt has rewritten them");
+      try {
+        Optional.ofNullable(generationOf(stored, cipher)).ifPresent(seen::add);
+      } catch (PersistenceException e) {
+        if (!toleratesDamage) {
+          throw e;
+        }
+        LOG.error(e.getMessage());
       }
     }
+    if (cipher.allowsLookups() && !live.containsAll(seen)) {
+      throw cipher.refusal(
+          "has values under a retired column key, which lookups would miss",
+          "Call reEncrypt. To start an instance for that, set quorumkeep.jpa.skip-stored-value-check=true");
+    }
     return seen;
+  }
+
+  private @Nullable String generationOf(byte[] stored, AttributeCipher cipher) throws SQLException {
+    String id = cipher.generationOf(stored);
+    if (id != null) {
+      // This refuses a generation that the database does not have.
+      cipher.versionOf(stored, view);
+    } else if (!AttributeCipher.isEncrypted(stored)) {
+      requireKnownText(cipher, stored);
+    } else if (cipher.allowsLookups()) {
+      throw cipher.refusal(
+          "has randomized values, which lookups would miss",
+          "Set quorumkeep.jpa.read-randomized="
+              + cipher.binding()
+              + " until reEncrypt has rewritten them");
+    }
+    return id;
   }
 
   private Set<String> liveIds(AttributeCipher cipher) throws SQLException {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -42,7 +43,11 @@ final class UniqueIndexes {
         names.add(part);
         names.addAll(
             List.of(
-                Sql.bare(part + " " + rows.getString("FILTER_CONDITION")).split("(?U)\\W+", -1)));
+                Sql.bare(
+                        part
+                            + " "
+                            + Objects.requireNonNullElse(rows.getString("FILTER_CONDITION"), part))
+                    .split("(?U)\\W+", -1)));
       }
     }
     String name = Sql.bare(column.column());

@@ -41,6 +41,10 @@ final class ValueCodec {
     this.isDeclaredUtc = isDeclaredUtc;
   }
 
+  boolean isText() {
+    return String.class.equals(type.getJavaType());
+  }
+
   private boolean isBinary() {
     return byte[].class.equals(type.getJavaType());
   }

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No value commits without its key, and keys are replaced beside running instances. */
 @Tag("tools")
@@ -228,9 +230,15 @@ class ColumnKeysTest {
     shop.rotateAndRevoke(() -> instance.columns().reEncrypt(Customer.class));
     shop.rotateAndRevoke(() -> instance.columns().reEncrypt(Customer.class));
 
+    Database running = shop.start(Customer.class);
     shop.sql("update customer set email = (select old from saved)");
 
     assertThatThrownBy(() -> shop.start(Customer.class)).hasMessageContaining("retired column key");
+    await()
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> running.hql(Customer.FIND, "a@x"))
+                    .hasStackTraceContaining("retired column key"));
     assertThat(instance.columns().reEncrypt(Customer.class).rewritten()).isOne();
     assertThat(instance.hql(Customer.FIND, "a@x")).isEqualTo("[1]");
   }
@@ -286,10 +294,12 @@ class ColumnKeysTest {
     assertThat(instance.get(entities -> entities.find(Device.class, "s1")).serial).isEqualTo("s1");
   }
 
-  @Test
-  void givenUniqueIndexOnlyInTheDatabase_whenItsOtherColumnChanges_thenDuplicatesAreRefused() {
+  @ParameterizedTest
+  @ValueSource(strings = {"(team, email)", "(email) where team = 0"})
+  void givenUniqueIndexInTheDatabase_whenItsOtherColumnChanges_thenDuplicatesAreRefused(
+      String index) {
     Database instance = shop.start(Seat.class);
-    shop.sql("create unique index on seat (team, email)");
+    shop.sql("create unique index on seat " + index);
     instance.save(new Seat());
     shop.sql("create table saved as select email as old from seat");
     shop.beginReplacement(instance);
@@ -301,7 +311,72 @@ class ColumnKeysTest {
     assertThat(instance.column("select count(distinct email) from seat")).isEqualTo("[2]");
     assertThatThrownBy(() -> instance.run(entities -> entities.find(Seat.class, 1L).team = 0))
         .hasStackTraceContaining("duplicate key");
+    assertThatThrownBy(
+            () ->
+                instance.run(
+                    entities -> {
+                      entities.find(Seat.class, 1L).visits++;
+                      entities.flush();
+                      entities.persist(Deployment.entity(Seat.class, Map.of("id", 2)));
+                    }))
+        .hasStackTraceContaining("duplicate key");
     assertThatThrownBy(() -> instance.hql("update Seat set team = 0"))
         .hasStackTraceContaining("could miss a duplicate");
+  }
+
+  @Test
+  void givenOldSnapshot_whenTheKeyIsReplaced_thenTheReplacementWaitsForIt() {
+    Database instance = shop.start(Customer.class);
+    CompletableFuture<KeyVersionReport> report =
+        instance.get(
+            entities -> {
+              entities
+                  .createNativeQuery("set transaction isolation level repeatable read")
+                  .executeUpdate();
+              entities.find(Customer.class, 1L);
+              shop.rotate();
+              var running =
+                  CompletableFuture.supplyAsync(() -> instance.columns().reEncrypt(Customer.class));
+              awaitBackend(instance, "query like '%pid from pg_locks'");
+              entities.persist(new Customer(1, "a@x"));
+              return running;
+            });
+
+    assertThat(report.join().failures()).isEmpty();
+    assertThat(instance.hql(Customer.FIND, "a@x")).isEqualTo("[1]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "@ManyToOne JOIN Customer boss",
+        "@ElementCollection @CollectionTable(joinColumns = JOIN) List<String> tags"
+      })
+  void givenJoinWithoutAForeignKey_whenReEncrypted_thenItsTargetStays(String association) {
+    String join =
+        "@JoinColumn(name = \"ref\", referencedColumnName = \"email\","
+            + " foreignKey = @ForeignKey(ConstraintMode.NO_CONSTRAINT))";
+    Class<?> type =
+        Build.CURRENT.compileOne(
+            Customer.SOURCE.replace(
+                "long id;", "long id; " + association.replace("JOIN", join) + ";"));
+    Database instance = shop.start(type);
+    shop.rotate();
+
+    assertThat(instance.columns().reEncrypt(type).failures())
+        .asString()
+        .contains("cannot be rewritten");
+  }
+
+  @Test
+  void givenReplacement_whenAValueStaysInItsRowOrIsInATuple_thenTheStatementRuns() {
+    Database instance = shop.start(Customer.class);
+    instance.save(new Customer(1, "a@x"));
+    shop.beginReplacement(instance);
+
+    assertThat(instance.hql("select id from Customer where (email, name) = (:value, 'ann')", "a@x"))
+        .isEqualTo("[1]");
+    assertThat(instance.hql("update Customer c set c.email = coalesce(:value, c.email)", "b@x"))
+        .isEqualTo("1");
   }
 }

@@ -15,7 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -84,7 +83,7 @@ class PlaintextTwinTest {
   void givenGeneratedStatements_whenRunOnBothTwins_thenEachIsEqualOrRefused(long seed)
       throws IOException {
     State state = State.values()[Math.floorMod(seed, State.values().length)];
-    TwinModel model = new TwinModel(seed, state != State.FROM_PLAINTEXT);
+    TwinModel model = new TwinModel(seed, state == State.FROM_PLAINTEXT);
     Map<String, Class<?>> classes = Build.CURRENT.compile(model.plain());
     Database plain = shop.start(classes.values());
     model.save(plain, classes, 0);
@@ -178,20 +177,7 @@ class PlaintextTwinTest {
     for (int round = 0; round < OTHER_TRIES; round++) {
       var values = StatementGrammar.parameters(statement, model, random);
       String[] changes =
-          round == 0
-              ? new String[0]
-              : IntStream.range(0, 3)
-                  .mapToObj(
-                      i ->
-                          String.format(
-                              Locale.ROOT,
-                              "update Person p set p.%s = null where p.id %s %d",
-                              random.nextInt(5) == 0
-                                  ? "ward"
-                                  : StatementGrammar.any(TwinModel.ATTRIBUTES, random),
-                              random.nextBoolean() ? ">" : "<",
-                              random.nextInt(-9, TwinModel.PEOPLE + 9)))
-                  .toArray(String[]::new);
+          Stream.generate(() -> model.change(random)).limit(round % 4).toArray(String[]::new);
       String result = run(released, statement, values, changes);
       if (result.equals(REFUSED) || !result.equals(run(plain, statement, values, changes))) {
         return false;
@@ -208,7 +194,13 @@ class PlaintextTwinTest {
     try (EntityManager entities = database.factory().createEntityManager()) {
       entities.getTransaction().begin();
       try {
-        Stream.of(changes).forEach(change -> entities.createQuery(change).executeUpdate());
+        for (String change : changes) {
+          Query update =
+              change.contains("'")
+                  ? entities.createNativeQuery(change)
+                  : entities.createQuery(change);
+          (change.contains(":") ? update.setParameter("text", "ann") : update).executeUpdate();
+        }
         Query query = entities.createQuery(statement);
         parameters.forEach(query::setParameter);
         if (!statement.matches("(update|delete|insert).*")) {

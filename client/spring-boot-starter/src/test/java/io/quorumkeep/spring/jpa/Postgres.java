@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.SQLExceptionOverride;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -75,6 +77,14 @@ final class Postgres {
     pool.setUsername(ENVIRONMENT.get("PGUSER"));
     pool.setPassword(ENVIRONMENT.get("PGPASSWORD"));
     pool.setMinimumIdle(0);
+    // The pool would close a connection after a generated statement that is not supported.
+    pool.setExceptionOverride(
+        new SQLExceptionOverride() {
+          @java.lang.Override
+          public Override adjudicate(SQLException failure) {
+            return Override.DO_NOT_EVICT;
+          }
+        });
     return pool;
   }
 

@@ -191,9 +191,7 @@ class ReleasedColumnsTest {
     return value instanceof Date date ? date.getTime() : value;
   }
 
-  /**
-   * Hibernate derives lengths and check constraints from the plaintext types, so this lifts both.
-   */
+  /** Some ciphertexts exceed the default length of a column. */
   private static Database empty() {
     Database database =
         Database.open(
@@ -206,9 +204,6 @@ class ReleasedColumnsTest {
         select concat('alter table ', table_name, ' alter ', column_name, ' ', data_type, '(1024)')
         from information_schema.columns
         where table_schema = 'PUBLIC' and data_type like '%VARYING'
-        union all
-        select concat('alter table ', table_name, ' drop constraint ', constraint_name)
-        from information_schema.table_constraints where constraint_type = 'CHECK'
         """;
     rows(database, statements).forEach(database::sql);
     return database;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -224,7 +225,7 @@ class ReportCoverageTest {
     try (HikariDataSource restricted = Postgres.connect(shop.data.getPoolName())) {
       restricted.setConnectionInitSql("set role clerk");
       EncryptedColumns columns = shop.start(Customer.class, restricted, Customer.NO_DDL).columns();
-      shop.rotate();
+      shop.beginReplacement(owner);
 
       assertThat(columns.reEncrypt(Customer.class).failures())
           .asString()
@@ -299,5 +300,55 @@ class ReportCoverageTest {
     assertThat(
             shop.start(Payment.class, Card.class, Voucher.class).hql("select number from Voucher"))
         .isEqualTo("[SPRING]");
+  }
+
+  @Test
+  void givenTableThatTenantsShare_whenOneWrites_thenTheOtherFindsTheValue() {
+    Class<?> type = Build.CURRENT.compileOne("@Table(schema = \"public\") " + Customer.SOURCE);
+    Database instance = shop.start(type, schemaPerTenant(Customer.KEY_TABLE));
+    instance.save(Deployment.entity(type, Map.of("email", "a@x")));
+
+    tenant = "zeta";
+
+    assertThat(instance.hql(Customer.FIND, "a@x")).isEqualTo("[0]");
+  }
+
+  @Test
+  void givenKeysThatJdbcChanges_whenReEncrypted_thenNoRowIsSkipped() {
+    shop.sql(
+        "create table item (id timestamp primary key, v text); insert into item"
+            + " select timestamp '1582-10-01' + n * interval '1 hour', 'x'"
+            + " from generate_series(1, 500) n");
+    Class<?> type =
+        Build.CURRENT.compileOne(
+            "@Entity(name = \"Item\") public static class Item {"
+                + " @Id java.time.Instant id; @Encrypted String v; }");
+
+    KeyVersionReport report =
+        shop.start(type, Customer.NO_DDL, "read-plaintext=item.v").columns().reEncrypt(type);
+
+    assertThat(List.of(report.read(), report.rewritten())).containsOnly(500L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"@Embedded Day day", "@ElementCollection @OrderColumn List<Day> days"})
+  void givenConverterThatEnversAppliesAlone_whenStarted_thenItIsRefused(String attribute) {
+    Map<String, Class<?>> classes =
+        Build.CURRENT.compile(
+            """
+        @Embeddable public static class Day {
+          @Encrypted @Convert(converter = org.hibernate.type.YesNoConverter.class) Boolean sick;
+        }
+        @Entity(name = "Worker") @org.hibernate.envers.Audited
+        public static class Worker { @Id long id;
+        """
+                + attribute
+                + "; }");
+
+    assertThatThrownBy(
+            () ->
+                shop.start(
+                    classes.values(), Map.of("org.hibernate.envers.audit_table_suffix", "History")))
+        .hasStackTraceContaining("would be plaintext");
   }
 }

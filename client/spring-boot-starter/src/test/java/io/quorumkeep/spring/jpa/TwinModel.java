@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -81,14 +82,17 @@ final class TwinModel {
   private final Map<String, String> annotations = new TreeMap<>();
   final List<?> typed;
 
-  /** {@code isCanonical} leaves out the offsets that only a canonical column finds. */
-  TwinModel(long seed, boolean isCanonical) {
+  private final boolean hasPlaintext;
+
+  /** Among plaintext, a lookup finds a time only with its own offset or in UTC. */
+  TwinModel(long seed, boolean hasPlaintext) {
+    this.hasPlaintext = hasPlaintext;
     this.seed = seed;
     SplittableRandom random = new SplittableRandom(seed);
     List<?> values = TYPED.get(Math.floorMod(seed, TYPED.size()));
     typed =
         values.subList(
-            !isCanonical && values.get(0) instanceof OffsetDateTime ? 1 : 0, values.size());
+            hasPlaintext && values.get(0) instanceof OffsetDateTime ? 1 : 0, values.size());
     for (String name :
         List.of("street", "digits", "code", "email", "surname", "note", "typed", "badge")) {
       boolean isSearchable =
@@ -143,6 +147,27 @@ final class TwinModel {
   /** Release 0.4 can migrate neither the collection nor a null embeddable. */
   static String migrated() {
     return "code,email,surname,note,typed,badge";
+  }
+
+  /** A statement that varies the rows. One with a literal is SQL, and stores plaintext. */
+  String change(SplittableRandom random) {
+    List<String> changes =
+        new ArrayList<>(
+            List.of(
+                "Person set ward = null",
+                "Person set name = :text",
+                "Person set note = :text",
+                "Person set legacy = :text"));
+    ATTRIBUTES.forEach(name -> changes.add("Person set " + name + " = null"));
+    if (hasPlaintext) {
+      changes.add("Person set email = 'ann'");
+      changes.add((source.contains("extra") ? "extra" : "Person") + " set surname = 'ann'");
+    }
+    return "update "
+        + StatementGrammar.any(changes, random)
+        + " where id "
+        + (random.nextBoolean() ? "> " : "< ")
+        + random.nextInt(-9, PEOPLE + 9);
   }
 
   /** Saves the rows with an even or an odd ID. */
