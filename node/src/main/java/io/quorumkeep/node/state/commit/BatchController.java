@@ -42,6 +42,15 @@ public final class BatchController {
    */
   private static final int[] QUARTERS = {0, 0, 1, 2, 4, 4, 4, 4, 4};
 
+  /**
+   * Nearly all the work for calls with this many requests comes at once, when their entry is
+   * applied. After a whole interval, that would exceed the quota of one period and leave the next
+   * unused, so they wait for a part of it.
+   */
+  private static final int BATCH_CALL = 8;
+
+  private static final int BATCH_CALL_DIVISOR = 3;
+
   /** How long a leader remembers that several nodes had requests at the same time. */
   private static final Duration SHARED_FOR = Duration.ofSeconds(2);
 
@@ -77,6 +86,7 @@ public final class BatchController {
   private volatile long sharedUntilNanos;
   private long openedAtMillis;
   private int calls;
+  private int requestsOfCalls;
   private int lastCalls;
   private boolean isTimerSet;
 
@@ -168,7 +178,8 @@ public final class BatchController {
   }
 
   /** A call that opens a batch on an idle node waits for the end of the present interval. */
-  void callArrived(boolean opensBatch) {
+  void callArrived(int itsRequests, boolean opensBatch) {
+    requestsOfCalls += itsRequests;
     if (opensBatch) {
       openedAtMillis = time.now().toEpochMilli();
     }
@@ -186,6 +197,9 @@ public final class BatchController {
   /** Whether this node's own batch should wait. A lone caller would gain nothing by that. */
   boolean awaitsInterval() {
     long interval = interval().toMillis();
+    if (requestsOfCalls >= BATCH_CALL * Math.max(1, calls)) {
+      interval = Math.min(interval, LINGERS_PER_INTERVAL * quarterMillis() / BATCH_CALL_DIVISOR);
+    }
     if (interval == 0 || (Math.max(calls, lastCalls) <= 1 && leaderInterval.get().isZero())) {
       return false;
     }
@@ -227,6 +241,7 @@ public final class BatchController {
     nodes = 0;
     lastCalls = calls;
     calls = 0;
+    requestsOfCalls = 0;
     isLingering = false;
     openedAtMillis = time.now().toEpochMilli();
   }

@@ -306,7 +306,7 @@ public final class GroupCommit implements BatchListener {
       if (stopped) {
         call.forEach(pending -> fail(pending, RequestFailure.SHUTTING_DOWN));
       } else {
-        controller.callArrived(haveJustArrived && !own.hasWork());
+        controller.callArrived(call.size(), haveJustArrived && !own.hasWork());
         call.forEach(own::add);
       }
     }

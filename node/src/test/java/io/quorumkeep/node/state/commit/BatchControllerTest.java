@@ -250,11 +250,13 @@ class BatchControllerTest {
     assertThat(node.commit.controller().intervalForFollowers()).hasMillis(40);
   }
 
-  @Test
-  void givenLeaderThatAsksForAnInterval_whenCallsComeOneAtATime_thenTheyWaitForIt() {
+  @ParameterizedTest
+  @CsvSource({"1, 25", "64, 77"})
+  void givenLeaderThatAsksForAnInterval_whenCallsComeOneAtATime_thenTheyWaitForIt(
+      int requests, int entries) {
     node.commit.controller().follow(() -> Duration.ofMillis(40));
-    call(64);
+    call(requests);
 
-    assertThat(runSecond(0)).isBetween(24, 25);
+    assertThat(runSecond(0)).isBetween(entries - 1, entries);
   }
 }
