@@ -116,7 +116,8 @@ final class CheckedStatement {
             view.requireFindable(cipher);
             if (!cipher.hasOneForm(view)) {
               throw cipher.refusal(
-                  "can only be looked up by a few thousand parameters while its column key is replaced",
+                  "can only be looked up by a few thousand parameters"
+                      + " while its column key is replaced",
                   "Repeat this when reEncrypt has finished");
             }
           });

@@ -88,12 +88,18 @@ final class ColumnKey {
     return new KeyRing(
         ring.phase(),
         ring.generations().stream()
-            .map(
-                each ->
-                    each.version().equals(current)
-                        ? each
-                        : wrapAndWipe(each.id(), !each.isLegacy(), open(each)))
+            .map(each -> each.version().equals(current) ? each : rewrap(each))
             .toList());
+  }
+
+  /**
+   * Release 0.4 must still read its generation after a rotation, but it follows to no other key.
+   */
+  private Generation rewrap(Generation generation) {
+    boolean staysLegacy =
+        generation.label().isEmpty()
+            && generation.version().startsWith(envelopes.get().writer().key() + "/");
+    return wrapAndWipe(generation.id(), !staysLegacy, open(generation));
   }
 
   byte[] encrypt(Generation generation, byte[] value) {

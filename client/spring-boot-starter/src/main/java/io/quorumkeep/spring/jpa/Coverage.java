@@ -149,7 +149,8 @@ final class Coverage {
         found.add(each);
         gap(
             each.table().name()
-                + " is a view or a foreign table, which may hide rows. Map the table too, with the same declaration");
+                + " is a view or a foreign table, which may hide rows."
+                + " Map the table too, with the same declaration");
       }
     }
     if (own.isEmpty() && mustHaveTables) {
@@ -276,7 +277,8 @@ final class Coverage {
           tally.gap(
               column.attribute(),
               quoted
-                  + " also has values of this column, and was not read. List its tenant, or map it");
+                  + " also has values of this column, and was"
+                  + " not read. List its tenant, or map it");
         }
       } catch (SQLException e) {
         if (isTenant) {

@@ -52,7 +52,8 @@ record EncryptedColumn(
       return "is a @Lob, which SQL cannot compare and set. Rewrite it with Envelope.reEncryptAll";
     }
     return access.rows() == null
-        ? "shares its column with an attribute that is declared differently, and no discriminator separates their rows. Declare both alike"
+        ? "shares its column with an attribute that is declared differently,"
+            + " and no discriminator separates their rows. Declare both alike"
         : null;
   }
 

@@ -58,7 +58,7 @@ record Generation(String id, boolean isRewrapped, String envelope) {
 
   /** The envelope authenticates this. */
   String label() {
-    return isLegacy() ? "" : id + (isRewrapped ? ":rewrapped:" : ":original:");
+    return isLegacy() && !isRewrapped ? "" : id + (isRewrapped ? ":rewrapped:" : ":original:");
   }
 
   boolean isLegacy() {
@@ -79,7 +79,7 @@ record Generation(String id, boolean isRewrapped, String envelope) {
 
   /** Release 0.4 did not record whether it had rewrapped a key. */
   boolean mayPredateItsVersion() {
-    return isLegacy() ? !version().endsWith("/1") : isRewrapped;
+    return isRewrapped || (isLegacy() && !version().endsWith("/1"));
   }
 
   byte[] encrypt(byte[] key, byte[] value) {

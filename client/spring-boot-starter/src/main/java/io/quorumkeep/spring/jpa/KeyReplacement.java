@@ -99,13 +99,15 @@ final class KeyReplacement {
   private @Nullable String obstacle(AttributeCipher cipher, KeyRing ring) {
     if (unit.columnsOf(cipher).stream()
         .anyMatch(each -> each.use() == EncryptedColumn.Use.REFERENCED)) {
-      return "An ID or the target of a foreign key cannot be rewritten, so use and refer to a generated ID";
+      return "An ID or the target of a foreign key cannot be"
+          + " rewritten, so use and refer to a generated ID";
     }
     if (ring.written().isLegacy() && !unit.settings().replaceLegacyKeys()) {
       return "Once no instance of release 0.4 runs, set quorumkeep.jpa.replace-legacy-keys=true";
     }
     if (ring.written().isLegacy() && cipher.codec().dropsOffset()) {
-      return "A new key stores its values in UTC. Accept that with @TimeZoneStorage(NORMALIZE_UTC), or keep the offsets with a @Convert to their ISO text";
+      return "A new key stores its values in UTC. Accept that with @TimeZoneStorage(NORMALIZE_UTC),"
+          + " or keep the offsets with a @Convert to their ISO text";
     }
     return coverage.isComplete() ? null : "Close the other gaps of this report";
   }

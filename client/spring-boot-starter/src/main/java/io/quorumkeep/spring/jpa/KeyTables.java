@@ -23,6 +23,7 @@ final class KeyTables {
   private final Map<String, Legacy> legacy = new ConcurrentHashMap<>();
   private volatile String name = "quorumkeep_column_key";
   private volatile @Nullable String qualifiedName;
+  private volatile boolean isStarted;
 
   /** Where a connection leads, as far as that shows without a statement. */
   record Location(@Nullable Object tenant, String url) {
@@ -55,6 +56,7 @@ final class KeyTables {
     if (schema != null && !name.contains(".")) {
       qualifiedName = Sql.quoted(connection, schema) + "." + name;
     }
+    isStarted = true;
     for (AttributeCipher cipher : unit.ciphers()) {
       if (cipher.isSearchable() || unit.hasSeveralDatabases()) {
         for (ColumnKey key : cipher.keys()) {
@@ -71,6 +73,10 @@ final class KeyTables {
   @Nullable KeyTable at(Location location, Connection connection) throws SQLException {
     String found = names.get(location);
     if (found == null) {
+      if (!isStarted && unit.hasSeveralDatabases()) {
+        // A bean can use its entities before the starter has checked them.
+        Store.byDefault(unit).run(view -> start(view.connection()));
+      }
       String shared = qualifiedName;
       if (shared != null && Sql.mayRead(connection, " from " + shared + " where 1 = 0")) {
         found = shared;

@@ -171,7 +171,8 @@ final class KeyView implements Synchronization {
       } catch (SQLException e) {
         throw cipher.refusal(
             "has no column key in this database, and cannot create one: " + e.getMessage(),
-            "If another transaction is creating it, repeat this one. reEncrypt creates it beforehand");
+            "If another transaction is creating it, repeat"
+                + " this one. reEncrypt creates it beforehand");
       }
       rows.put(key.binding(), Optional.of(ring));
       hasCreatedKey = true;

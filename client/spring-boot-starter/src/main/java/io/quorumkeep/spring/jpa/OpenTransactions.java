@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.commons.logging.LogFactory;
 import org.hibernate.dialect.PostgreSQLDialect;
 
 /**
@@ -57,6 +58,10 @@ final class OpenTransactions {
             row -> Map.entry(row.getString(1), String.valueOf(row.getString(2))),
             table)
         .forEach(each -> open.put(each.getKey(), each.getValue()));
+    if (!open.isEmpty()) {
+      LogFactory.getLog(EncryptedColumns.class)
+          .info("waiting for the transactions of the database processes " + open.values());
+    }
     while (!open.isEmpty()) {
       if (System.nanoTime() - start > MAX_WAIT.toNanos()) {
         return Optional.of(

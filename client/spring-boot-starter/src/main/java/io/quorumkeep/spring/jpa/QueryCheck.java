@@ -183,7 +183,8 @@ final class QueryCheck {
                   && !Collections.disjoint(
                       assigned, unit.uniqueIndexes().columnsWith(column, view.connection()))) {
                 throw cipher.refusal(
-                    "is being rewritten, so its unique index could miss a duplicate of this statement",
+                    "is being rewritten, so its unique index could"
+                        + " miss a duplicate of this statement",
                     "Change the entities");
               }
             });

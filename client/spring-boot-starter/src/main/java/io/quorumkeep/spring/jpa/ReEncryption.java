@@ -95,7 +95,10 @@ final class ReEncryption {
       loadDataKeys(column.values(), page);
       view.forget();
       for (Row row : page) {
-        tally.read();
+        if (tally.read() % 100_000 == 0) {
+          LogFactory.getLog(EncryptedColumns.class)
+              .info(column.attribute() + ": counted " + tally.report().read() + " values so far");
+        }
         String problem = count(column, row, view);
         if (problem != null) {
           tally.fail(column, row.key(), where + problem);

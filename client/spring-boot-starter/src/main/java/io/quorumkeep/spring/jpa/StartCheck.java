@@ -63,7 +63,14 @@ final class StartCheck {
     Set<AttributeCipher> searchable = new LinkedHashSet<>();
     for (EncryptedColumn column : view.unit().columns()) {
       requireReversible(column);
-      if (!values.isReadable(column)) {
+      boolean isReadable = values.isReadable(column);
+      // The default schema may have only the keys of its tenants.
+      if (column.values() instanceof AttributeCipher cipher
+          && cipher.isSearchable()
+          && (isReadable || view.table() != null)) {
+        searchable.add(cipher);
+      }
+      if (!isReadable) {
         LOG.info(
             "the stored values of " + column.attribute() + " cannot be read, and were not checked");
         continue;
@@ -71,9 +78,6 @@ final class StartCheck {
       requireFittingColumn(column);
       if (!view.unit().settings().skipStoredValueCheck()) {
         values.requireReadable(column);
-      }
-      if (column.values() instanceof AttributeCipher cipher && cipher.isSearchable()) {
-        searchable.add(cipher);
       }
     }
     for (AttributeCipher cipher : searchable) {

@@ -130,7 +130,8 @@ final class StoredValueCheck {
     if (cipher.allowsLookups() && !live.containsAll(seen)) {
       throw cipher.refusal(
           "has values under a retired column key, which lookups would miss",
-          "Call reEncrypt. To start an instance for that, set quorumkeep.jpa.skip-stored-value-check=true");
+          "Call reEncrypt. To start an instance for that, set"
+              + " quorumkeep.jpa.skip-stored-value-check=true");
     }
     return seen;
   }

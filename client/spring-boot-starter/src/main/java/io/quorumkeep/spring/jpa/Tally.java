@@ -22,8 +22,9 @@ final class Tally {
   private long plaintext;
   private long failed;
 
-  void read() {
-    read++;
+  /** Returns how many values were read so far. */
+  long read() {
+    return ++read;
   }
 
   void rewrote(long values) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumkeep.client.KeyNames;
+import jakarta.persistence.Convert;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Embedded;
 import jakarta.persistence.Entity;
@@ -42,6 +43,22 @@ class DeclarationChangeTest {
     String surname = "Lee";
 
     @Embedded @Nullable Address address;
+  }
+
+  static class MemoConverter extends EncryptedStringConverter {
+    static volatile String key = "";
+
+    MemoConverter() {
+      super(Deployment.NODE.client().envelope(key), "");
+    }
+  }
+
+  @Entity(name = "Memo")
+  static class Memo {
+    @Id long id;
+
+    @Convert(converter = MemoConverter.class)
+    String body = "m";
   }
 
   private static Class<?> customer(String email, String note) {
@@ -176,5 +193,17 @@ class DeclarationChangeTest {
             });
 
     assertThatThrownBy(later::join).hasStackTraceContaining("duplicate key");
+  }
+
+  @Test
+  void givenConverterWithAnotherKey_whenTheFormerIsRead_thenTheValuesMove() {
+    MemoConverter.key = shop.key;
+    shop.start(Memo.class).save(new Memo());
+    MemoConverter.key = Deployment.newKey();
+    assertThatThrownBy(() -> shop.start(Memo.class)).hasMessageContaining("read-keys");
+
+    shop.start(Memo.class, "read-keys=" + shop.key).columns().reEncrypt(Memo.class);
+
+    assertThat(shop.start(Memo.class).hql("select body from Memo")).isEqualTo("[m]");
   }
 }

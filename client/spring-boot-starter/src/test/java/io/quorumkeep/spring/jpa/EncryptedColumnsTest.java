@@ -246,6 +246,7 @@ class EncryptedColumnsTest {
         "select t.n from (select c.note as n from Customer c) t where t.n = :value",
         "select case c.note when :value then 1 else 0 end from Customer c",
         "select row_number() over (partition by c.note) from Customer c",
+        "select c from Customer c join c.cards d where d = :value",
         "update Customer set remark = name",
         "update Customer set name = note",
         "update Customer set remark = note",

@@ -351,4 +351,28 @@ class ReportCoverageTest {
                     classes.values(), Map.of("org.hibernate.envers.audit_table_suffix", "History")))
         .hasStackTraceContaining("would be plaintext");
   }
+
+  @Test
+  void givenViewAndSubselect_whenTheirTableIsReEncrypted_thenTheyFindItsValues() {
+    shop.sql(Customer.TABLE + Customer.KEY_TABLE + "create view shown as select * from customer");
+    String fields =
+        "{ @Id long id; @Encrypted(searchable = true, binding"
+            + " = \"customer.email\") String email; }";
+    Map<String, Class<?>> classes =
+        Build.CURRENT.compile(
+            "@Entity(name = \"Shown\") public static class Shown "
+                + fields
+                + "@org.hibernate.annotations.Subselect(\"select * from customer\")"
+                + "@Entity(name = \"Picked\") public static class Picked "
+                + fields);
+    Database instance = shop.start(Customer.class, classes.values(), Customer.NO_DDL);
+    instance.save(new Customer(1, "a@x"));
+    shop.rotate();
+
+    assertThat(instance.columns().reEncrypt(Customer.class).failures()).isEmpty();
+
+    for (String entity : classes.keySet()) {
+      assertThat(instance.hql(Customer.FIND.replace("Customer", entity), "a@x")).isEqualTo("[1]");
+    }
+  }
 }

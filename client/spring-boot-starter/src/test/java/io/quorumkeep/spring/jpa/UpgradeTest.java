@@ -120,6 +120,18 @@ class UpgradeTest {
     assertThat(dropping.hql(lookup, time)).isEqualTo("[2020-08-21T19:00Z]");
   }
 
+  @Test
+  void givenKeyOfRelease_whenItOnlyMovesToAnotherKey_thenNoReportIsAnAllClear() {
+    shop.start(Build.RELEASED, Build.RELEASED.compileOne(Customer.SOURCE));
+    String next = "key=" + Deployment.newKey();
+
+    shop.start(Customer.class, next, "read-keys=" + shop.key).columns().reEncrypt(Customer.class);
+
+    assertThat(shop.start(Customer.class, next).columns().countByVersion(Customer.class).failures())
+        .asString()
+        .contains("replace-legacy-keys");
+  }
+
   private static long rowsOpenedBy(byte[] key, JdbcTemplate sql) {
     return sql
         .queryForList("select decode(substr(email, 12), 'base64') from customer", byte[].class)
