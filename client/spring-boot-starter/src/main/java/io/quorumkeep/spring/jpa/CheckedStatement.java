@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class CheckedStatement {
 
   private final PersistenceUnit unit;
-  private final Map<Object, Use> uses = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Use> uses = new IdentityHashMap<>();
   private final Set<AttributeCipher> compared = new LinkedHashSet<>();
   private final List<Store.Action<KeyView>> conditions = new ArrayList<>();
   private final Map<StoredValues, String> names = new HashMap<>();

@@ -57,7 +57,7 @@ final class Coverage {
       if (locations.stream()
           .noneMatch(
               each ->
-                  hasTenants && scope.sources() == null
+                  (hasTenants && scope.sources() == null)
                       ? each.equals(written)
                       : each.url().equals(written.url()))) {
         gap(

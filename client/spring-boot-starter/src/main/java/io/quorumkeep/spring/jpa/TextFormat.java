@@ -118,7 +118,7 @@ record TextFormat<T>(
           of(InetAddress.class, InetAddress::getHostAddress, TextFormat::address)
               .withVariant(InetAddress::toString),
           of(URL.class, URL::toExternalForm, TextFormat::url),
-          of(Class.class, Class::getName, name -> ClassUtils.resolveClassName(name, null)));
+          of(Class.class, type -> type.getName(), name -> ClassUtils.resolveClassName(name, null)));
 
   /** Null if the type has no specified text. */
   static @Nullable TextFormat<?> of(JavaType<?> type) {

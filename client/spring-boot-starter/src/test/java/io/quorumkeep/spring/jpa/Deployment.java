@@ -114,7 +114,7 @@ final class Deployment implements AutoCloseable {
     only(all, Class.class).forEach(entity -> bootstrap.applyClassLoader(entity.getClassLoader()));
     Configuration hibernate = new Configuration(bootstrap.build());
     only(all, Class.class)
-        .filter(type -> type.isAnnotationPresent(Entity.class))
+        .filter(type -> ((Class<?>) type).isAnnotationPresent(Entity.class))
         .forEach(hibernate::addAnnotatedClass);
     hibernate
         .getProperties()

@@ -40,7 +40,7 @@ import org.springframework.util.ReflectionUtils;
 class PlaintextTwinTest {
   private static final int SEEDS = 80;
   private static final int STATEMENTS = 250;
-  private static final int OTHER_TRIES = 200;
+  private static final int OTHER_TRIES = 600;
   private static final String REFUSED = "refused";
   private static final String ERROR = "error: ";
 
@@ -199,7 +199,10 @@ class PlaintextTwinTest {
               change.contains("'")
                   ? entities.createNativeQuery(change)
                   : entities.createQuery(change);
-          (change.contains(":") ? update.setParameter("text", "ann") : update).executeUpdate();
+          update
+              .getParameters()
+              .forEach(each -> update.setParameter(each.getName(), each.getName()));
+          update.executeUpdate();
         }
         Query query = entities.createQuery(statement);
         parameters.forEach(query::setParameter);

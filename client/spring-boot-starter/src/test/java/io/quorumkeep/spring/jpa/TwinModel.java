@@ -36,7 +36,7 @@ final class TwinModel {
           List.of(true, false),
           List.of(1, 2, -30),
           List.of(LocalDate.of(2020, 1, 2), LocalDate.of(1999, 12, 31)),
-          List.of(2.0, 2e23, -0.1),
+          List.of(2.0, 1e-7, -0.1),
           List.of(new UUID(1, 2), new UUID(-1, 0)),
           List.of(Instant.parse("2020-08-21T12:00:07.120Z"), Instant.EPOCH));
 
@@ -149,7 +149,10 @@ final class TwinModel {
     return "code,email,surname,note,typed,badge";
   }
 
-  /** A statement that varies the rows. One with a literal is SQL, and stores plaintext. */
+  /**
+   * A statement that varies the rows. One with a literal is SQL, and stores plaintext. The value of
+   * a parameter is its name.
+   */
   String change(SplittableRandom random) {
     List<String> changes =
         new ArrayList<>(
@@ -165,6 +168,7 @@ final class TwinModel {
     }
     return "update "
         + StatementGrammar.any(changes, random)
+            .replace(":text", ":" + StatementGrammar.any(TEXTS, random))
         + " where id "
         + (random.nextBoolean() ? "> " : "< ")
         + random.nextInt(-9, PEOPLE + 9);
