@@ -219,13 +219,14 @@ class PlaintextTwinTest {
         if (cause instanceof SQLException refusal && Sql.hasState(refusal, "23505")) {
           return "duplicate";
         }
+        List<String> methods =
+            Stream.of(cause.getStackTrace()).map(StackTraceElement::getMethodName).toList();
         if (cause instanceof SemanticException
+            || methods.contains("createQuery")
             || (cause instanceof SQLException mistake && Sql.hasState(mistake, "42804|42883"))) {
           return MISTYPED;
         }
-        boolean hasRun =
-            Stream.of(cause.getStackTrace())
-                .anyMatch(frame -> frame.getMethodName().equals("extract"));
+        boolean hasRun = methods.contains("extract");
         return !hasRun && String.valueOf(cause.getMessage()).startsWith("The encrypted attribute")
             ? REFUSED
             : ERROR + cause + " " + Stream.of(cause.getStackTrace()).limit(3).toList();

@@ -163,15 +163,17 @@ final class TwinModel {
                 "Person set legacy = :text"));
     ATTRIBUTES.forEach(name -> changes.add("Person set " + name + " = null"));
     if (hasPlaintext) {
-      changes.add("Person set email = 'ann'");
-      changes.add((source.contains("extra") ? "extra" : "Person") + " set surname = 'ann'");
+      changes.add("Person set email = 'text'");
+      changes.add((source.contains("extra") ? "extra" : "Person") + " set surname = 'text'");
     }
+    String rows =
+        random.nextInt(3) == 0
+            ? "mod(id, 2) = " + random.nextInt(2)
+            : (random.nextBoolean() ? "id > " : "id < ") + random.nextInt(-9, PEOPLE + 9);
     return "update "
-        + StatementGrammar.any(changes, random)
-            .replace(":text", ":" + StatementGrammar.any(TEXTS, random))
-        + " where id "
-        + (random.nextBoolean() ? "> " : "< ")
-        + random.nextInt(-9, PEOPLE + 9);
+        + StatementGrammar.any(changes, random).replace("text", StatementGrammar.any(TEXTS, random))
+        + " where "
+        + rows;
   }
 
   /** Saves the rows with an even or an odd ID. */
