@@ -11,9 +11,9 @@ import io.quorumkeep.node.state.store.StateReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,7 @@ public final class ExpiringVersions {
 
   /** Lists them in one call, which reads a bounded number of versions. */
   ProductionFacts.Expiring find(Instant now) {
-    SortedMap<String, String> endings = new TreeMap<>();
+    NavigableMap<String, String> endings = new TreeMap<>();
     byte[] next = readPage(new byte[0], now, endings::put);
     for (int read = PAGE;
         next.length > 0 && read < MAX_READ_AT_ONCE && endings.size() < MAX_LISTED;
