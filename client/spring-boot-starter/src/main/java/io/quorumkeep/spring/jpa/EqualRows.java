@@ -19,6 +19,9 @@ final class EqualRows {
   /** All transactions share PostgreSQL's lock table, which has some thousand entries. */
   private static final int MAX_LOCKS = 250;
 
+  private static final String LOCK = "pg_advisory_xact_lock";
+  private static final String TRY_LOCK = "pg_try_advisory_xact_lock";
+
   private final KeyView view;
   private final Set<AttributeCipher> handled = new HashSet<>();
   private int locks;
@@ -55,7 +58,7 @@ final class EqualRows {
         if (parameters.size() > 1) {
           // Rows that differ in another column do not conflict, so waiting twice could add a
           // deadlock.
-          lock(forms, /* waits= */ locks == 0 || indexed.size() == 1);
+          lock(forms, (locks == 0 || indexed.size() == 1) ? LOCK : TRY_LOCK);
           Sql.update(
               view.connection(),
               column.update("in (?" + ", ?".repeat(parameters.size() - 2) + ")"),
@@ -65,12 +68,17 @@ final class EqualRows {
     }
   }
 
+  /** An update can change the form of an unchanged value, just when its duplicate is inserted. */
+  void keep(AttributeCipher cipher, Object value) throws SQLException {
+    lock(cipher.formsOf(value, view), (locks == 0 ? LOCK : TRY_LOCK) + "_shared");
+  }
+
   boolean isNeeded(AttributeCipher cipher) throws SQLException {
     return !cipher.hasOneForm(view);
   }
 
   /** Two transactions that insert one value in different forms would not see each other's row. */
-  private void lock(List<byte[]> forms, boolean waits) throws SQLException {
+  private void lock(List<byte[]> forms, String function) throws SQLException {
     OptionalInt hash =
         forms.stream().filter(AttributeCipher::isEncrypted).mapToInt(Arrays::hashCode).min();
     if (hash.isPresent()
@@ -79,7 +87,7 @@ final class EqualRows {
       locks++;
       Sql.strings(
           view.connection(),
-          waits ? "select pg_advisory_xact_lock(?, ?)" : "select pg_try_advisory_xact_lock(?, ?)",
+          "select " + function + "(?, ?)",
           AttributeCipher.PREFIX.hashCode(),
           hash.getAsInt());
     }

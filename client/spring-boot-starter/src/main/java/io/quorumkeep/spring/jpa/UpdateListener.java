@@ -62,8 +62,10 @@ record UpdateListener(PersistenceUnit unit)
           .forEachSelectable(
               (position, each) -> changed.add(Sql.bare(each.getSelectionExpression())));
     }
-    Object value = Collections.disjoint(indexed, changed) ? null : valueOf(column, event);
-    if (value != null) {
+    Object value = indexed.isEmpty() ? null : valueOf(column, event);
+    if (value != null && Collections.disjoint(indexed, changed)) {
+      view.equalRows().keep(cipher, value);
+    } else if (value != null) {
       view.equalRows().convert(cipher, value, cipher.toStored(value, view));
     }
     view.equalRows().skipNext(cipher);

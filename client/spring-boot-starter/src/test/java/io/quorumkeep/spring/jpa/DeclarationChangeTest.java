@@ -177,18 +177,23 @@ class DeclarationChangeTest {
     assertThat(first.column("select id from buyer where surname = 'Lee'")).isEqualTo("[0]");
   }
 
-  @Test
-  void givenInstancesInTwoSteps_whenBothInsertAValueAtOnce_thenOneIsRefused() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void givenInstancesInTwoSteps_whenBothWriteAValueAtOnce_thenOneIsRefused(boolean exists) {
     Database first = shop.start(Customer.class, "write-plaintext" + Customer.COLUMNS);
     Database second = shop.start(Customer.class, "read-plaintext" + Customer.COLUMNS);
+
+    if (exists) {
+      second.save(new Customer(1, "a@x"));
+    }
 
     CompletableFuture<Void> later =
         first.get(
             entities -> {
-              entities.persist(new Customer(1, "a@x"));
+              entities.merge(new Customer(1, "a@x")).name = "anna";
               entities.flush();
               var running = CompletableFuture.runAsync(() -> second.save(new Customer(2, "a@x")));
-              ColumnKeysTest.awaitBackend(first, "wait_event = 'advisory'");
+              ColumnKeysTest.awaitBackend(first, "wait_event_type = 'Lock'");
               return running;
             });
 

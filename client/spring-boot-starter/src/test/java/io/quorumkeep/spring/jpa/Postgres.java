@@ -41,6 +41,9 @@ final class Postgres {
                   + System.getProperty("postgres.fsync", "off")
                   + " sh -c 'env | grep ^PG >&3; echo >&3; cat' 3>&1 >/dev/null 2>&1");
       launcher.environment().putAll(ENVIRONMENT);
+      launcher.environment().put("LC_ALL", "C.UTF-8");
+      // For root, the server runs as another user, who may not enter that folder.
+      launcher.environment().remove("TMPDIR");
       Process server = launcher.start();
       server
           .inputReader(UTF_8)
