@@ -56,6 +56,17 @@ final class ExceptionTranslator {
     return QuorumkeepException.of(ofTransport(status, requestId), thrown);
   }
 
+  /**
+   * The same after the call's deadline. A node gives up at that moment too, and the error should
+   * not depend on whose timer is first.
+   */
+  static QuorumkeepException ofLateCall(Throwable thrown, String requestId) {
+    QuorumkeepException failure = ofCall(thrown, requestId);
+    return failure.failure().reason().equals(UNKNOWN_OUTCOME_REASON)
+        ? QuorumkeepException.of(ofTransport(Status.DEADLINE_EXCEEDED, requestId), thrown)
+        : failure;
+  }
+
   /** What a node said instead of a response. */
   static Failure decode(com.google.rpc.Status details, String requestId) {
     ErrorCode code = codeOf(Status.fromCodeValue(details.getCode()).getCode());

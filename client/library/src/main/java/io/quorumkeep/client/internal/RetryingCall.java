@@ -135,7 +135,10 @@ final class RetryingCall<A> {
   }
 
   private void onFailure(Running ended, Throwable thrown, String node) {
-    QuorumkeepException failure = ExceptionTranslator.ofCall(thrown, requestId);
+    QuorumkeepException failure =
+        System.nanoTime() - deadlineNanos < 0
+            ? ExceptionTranslator.ofCall(thrown, requestId)
+            : ExceptionTranslator.ofLateCall(thrown, requestId);
     long wait = connection.backOff(ended.leg, failure.failure());
     synchronized (this) {
       running.remove(ended);
