@@ -182,9 +182,11 @@ final class AttributeCipher implements StoredValues {
     }
   }
 
-  /** Hibernate caches SQL, so a lookup has a parameter for each form that it may ever need. */
-  int maxForms() {
-    return keys.size() * (1 + codec().maxSpellings())
+  /** Hibernate caches SQL, so a lookup has a parameter for each form that it may need. */
+  int maxForms(KeyTables tables) {
+    return keys.stream()
+            .mapToInt(key -> 1 + (tables.mayBeLegacy(key) ? codec().maxSpellings() : 1))
+            .sum()
         + (readsPlaintext() ? codec().maxSpellings() : 0);
   }
 

@@ -210,6 +210,13 @@ final class CheckedStatement {
         Use use = uses.get(binder);
         if (binder instanceof LookupParameter lookup) {
           bindForm(lookup.source(), lookup.cipher(), lookup.form(), first + i);
+          if (forms.size() > lookup.width()) {
+            throw lookup
+                .cipher()
+                .refusal(
+                    "has a column key of release 0.4, which it did not have at the start",
+                    "Restart the application");
+          }
         } else if (use == null || !bind((Expression) binder, use, first + i)) {
           binder.bindParameterValue(statement, first + i, bindings, context);
         }
@@ -278,6 +285,7 @@ final class CheckedStatement {
         throws SQLException {
       Object value = valueOf(parameter);
       if (value == null) {
+        forms = List.of();
         statement.setNull(index, cipher.isBinary() ? Types.VARBINARY : Types.VARCHAR);
         return;
       }

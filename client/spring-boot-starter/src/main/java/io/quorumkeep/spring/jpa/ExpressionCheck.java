@@ -60,13 +60,16 @@ final class ExpressionCheck {
 
   private final PersistenceUnit unit;
   private final QueryCheck queries;
+  private final SourceCheck sources;
   private final CheckedStatement rules;
   private final Deque<Object> parents = new ArrayDeque<>();
   private final List<RowIdentity.Column> columnsMet = new ArrayList<>();
 
-  ExpressionCheck(PersistenceUnit unit, QueryCheck queries, CheckedStatement rules) {
+  ExpressionCheck(
+      PersistenceUnit unit, QueryCheck queries, SourceCheck sources, CheckedStatement rules) {
     this.unit = unit;
     this.queries = queries;
+    this.sources = sources;
     this.rules = rules;
   }
 
@@ -101,7 +104,7 @@ final class ExpressionCheck {
       return ofAll(node, tuple.getExpressions());
     }
     if (node instanceof ColumnReference reference) {
-      Operand column = queries.column(reference);
+      Operand column = sources.column(reference);
       columnsMet.addAll(column.inputs());
       return List.of(column);
     }
@@ -115,7 +118,7 @@ final class ExpressionCheck {
       return List.of(Operand.parameter(parameter));
     }
     int mark = columnsMet.size();
-    Set<String> outer = queries.aliases();
+    Set<String> outer = sources.aliases();
     List<Operand> results = computed(node);
     Set<RowIdentity.Column> inputs =
         columnsMet.subList(mark, columnsMet.size()).stream()
@@ -201,11 +204,11 @@ final class ExpressionCheck {
 
   private List<Operand> other(Object node) {
     if (node instanceof SelfRenderingSqlFragmentExpression fragment) {
-      queries.fragment(fragment.getExpression());
+      sources.fragment(fragment.getExpression());
     } else if (node instanceof SqlFragmentPredicate fragment) {
-      queries.fragment(fragment.getSqlFragment());
+      sources.fragment(fragment.getSqlFragment());
     } else if (node instanceof FilterPredicate.FilterFragmentPredicate fragment) {
-      queries.fragment(fragment.getSqlFragment());
+      sources.fragment(fragment.getSqlFragment());
     }
     for (Object child : SqlTree.childrenOf(node)) {
       // An inner class refers to the node around it.
@@ -334,10 +337,10 @@ final class ExpressionCheck {
       // A tree can have a node twice, and can be translated twice.
       return true;
     }
+    int width = cipher.maxForms(unit.keyTables());
     int limit = unit.dialect().getParameterCountLimit();
     if (cipher.isComparable()
-        && candidates.size() * cipher.maxForms()
-            > (limit > 0 ? limit / 2 : MAX_LOOKUP_PARAMETERS)) {
+        && candidates.size() * width > (limit > 0 ? limit / 2 : MAX_LOOKUP_PARAMETERS)) {
       return false;
     }
     JdbcMapping mapping =
@@ -347,8 +350,8 @@ final class ExpressionCheck {
             .getRegisteredType(cipher.isBinary() ? "binary" : "string");
     List<Expression> forms = new ArrayList<>();
     for (Expression candidate : candidates) {
-      for (int form = 0; form < cipher.maxForms(); form++) {
-        forms.add(new LookupParameter((Expression) bare(candidate), cipher, mapping, form));
+      for (int form = 0; form < width; form++) {
+        forms.add(new LookupParameter((Expression) bare(candidate), cipher, mapping, form, width));
       }
     }
     return SqlTree.replace(

@@ -30,7 +30,7 @@ record KeyTable(String name, Connection connection) {
   }
 
   Map<String, KeyRing> selectRetired(String binding) throws SQLException {
-    Map<String, KeyRing> rows = where("like 'retired %'");
+    Map<String, KeyRing> rows = where("like ?", retired(binding.replaceAll("\\W", "%"), "%"));
     rows.entrySet()
         .removeIf(row -> !row.getKey().equals(retired(binding, row.getValue().written().id())));
     return rows;

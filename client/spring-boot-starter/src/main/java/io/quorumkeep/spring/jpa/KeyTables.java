@@ -24,6 +24,7 @@ final class KeyTables {
   private volatile String name = "quorumkeep_column_key";
   private volatile @Nullable String qualifiedName;
   private volatile boolean isStarted;
+  private volatile boolean hasReadLegacy;
 
   /** Where a connection leads, as far as that shows without a statement. */
   record Location(@Nullable Object tenant, String url) {
@@ -64,6 +65,7 @@ final class KeyTables {
         }
       }
     }
+    hasReadLegacy = true;
   }
 
   /**
@@ -90,6 +92,11 @@ final class KeyTables {
       }
     }
     return new KeyTable(found, connection);
+  }
+
+  /** Release 0.4 created its keys in the default database, so the start has seen them. */
+  boolean mayBeLegacy(ColumnKey key) {
+    return !hasReadLegacy || legacy.containsKey(key.binding());
   }
 
   @Nullable Legacy legacy(ColumnKey key) {
@@ -130,9 +137,18 @@ final class KeyTables {
   }
 
   void markWritten(Location location) {
-    if (!written.contains(location) && written.size() < MAX_REMEMBERED) {
-      written.add(location);
+    // Tenants that share their connections can be many, and are all in one place.
+    Location place =
+        location.tenant() != null && Store.tenantConnections(unit) == null
+            ? new Location(null, location.url())
+            : location;
+    if (!written.contains(place) && knowsAllWritten()) {
+      written.add(place);
     }
+  }
+
+  boolean knowsAllWritten() {
+    return written.size() < MAX_REMEMBERED;
   }
 
   /** Where this instance has written encrypted values. */

@@ -10,12 +10,15 @@ final class LookupParameter extends JdbcParameterImpl {
   private final Expression source;
   private final AttributeCipher cipher;
   private final int form;
+  private final int width;
 
-  LookupParameter(Expression source, AttributeCipher cipher, JdbcMapping mapping, int form) {
+  LookupParameter(
+      Expression source, AttributeCipher cipher, JdbcMapping mapping, int form, int width) {
     super(mapping);
     this.source = source;
     this.cipher = cipher;
     this.form = form;
+    this.width = width;
   }
 
   /** The parameter or literal that has the value. */
@@ -29,5 +32,10 @@ final class LookupParameter extends JdbcParameterImpl {
 
   int form() {
     return form;
+  }
+
+  /** How many such parameters the value has. */
+  int width() {
+    return width;
   }
 }

@@ -30,8 +30,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.type.descriptor.java.JavaType;
@@ -88,17 +88,20 @@ record TextFormat<T>(
               DateTimeFormatter.ISO_LOCAL_DATE_TIME::format,
               text -> LocalDateTime.parse(text, DateTimeFormatter.ISO_DATE_TIME)),
           of(OffsetTime.class, DateTimeFormatter.ISO_OFFSET_TIME::format, OffsetTime::parse)
-              .normalized(time -> time.withOffsetSameInstant(ZoneOffset.UTC)),
+              .withOffsets(OffsetTime::withOffsetSameInstant),
           of(
                   OffsetDateTime.class,
                   DateTimeFormatter.ISO_OFFSET_DATE_TIME::format,
                   OffsetDateTime::parse)
-              .normalized(time -> time.withOffsetSameInstant(ZoneOffset.UTC)),
+              .withOffsets(OffsetDateTime::withOffsetSameInstant),
           of(
                   ZonedDateTime.class,
                   DateTimeFormatter.ISO_ZONED_DATE_TIME::format,
                   ZonedDateTime::parse)
-              .normalized(time -> time.withZoneSameInstant(ZoneOffset.UTC)),
+              .withOffsets(ZonedDateTime::withZoneSameInstant)
+              .withEach(
+                  ZoneId.getAvailableZoneIds().stream(),
+                  (time, zone) -> time.withZoneSameInstant(ZoneId.of(zone))),
           of(
               Duration.class,
               span -> String.format(Locale.ROOT, "%d%09d", span.getSeconds(), span.getNano()),
@@ -157,26 +160,33 @@ record TextFormat<T>(
   }
 
   private TextFormat<T> withVariant(Function<T, String> variant) {
-    return new TextFormat<>(
-        type,
-        text,
-        parser,
-        canonical,
-        Stream.concat(variants.stream(), Stream.of(variant)).toList());
+    return withVariants(Stream.of(variant));
   }
 
-  private TextFormat<T> normalized(UnaryOperator<T> normal) {
-    return withCanonical(text.compose(normal)).withVariant(text.compose(normal));
+  private TextFormat<T> withVariants(Stream<Function<T, String>> more) {
+    return new TextFormat<>(
+        type, text, parser, canonical, Stream.concat(variants.stream(), more).toList());
+  }
+
+  private <P> TextFormat<T> withEach(Stream<P> parameters, BiFunction<T, P, T> equal) {
+    return withVariants(parameters.map(each -> value -> text.apply(equal.apply(value, each))));
+  }
+
+  /** Civil time is offset by quarters of an hour, from -12:00 to +14:00. */
+  private TextFormat<T> withOffsets(BiFunction<T, ZoneOffset, T> shifted) {
+    return withCanonical(time -> text.apply(shifted.apply(time, ZoneOffset.UTC)))
+        .withEach(
+            IntStream.rangeClosed(-12 * 4, 14 * 4)
+                .mapToObj(quarters -> ZoneOffset.ofTotalSeconds(quarters * 900)),
+            shifted);
   }
 
   private static TextFormat<BigDecimal> decimal() {
-    TextFormat<BigDecimal> format =
-        of(BigDecimal.class, BigDecimal::new)
-            .withCanonical(value -> value.stripTrailingZeros().toString());
-    for (int scale : IntStream.rangeClosed(0, MAX_SCALE_LOOKED_UP).toArray()) {
-      format = format.withVariant(value -> padded(value.stripTrailingZeros(), scale).toString());
-    }
-    return format;
+    return of(BigDecimal.class, BigDecimal::new)
+        .withCanonical(value -> value.stripTrailingZeros().toString())
+        .withEach(
+            IntStream.rangeClosed(0, MAX_SCALE_LOOKED_UP).boxed(),
+            (value, scale) -> padded(value.stripTrailingZeros(), scale));
   }
 
   static BigDecimal padded(BigDecimal value, int scale) {

@@ -4,13 +4,16 @@ package io.quorumkeep.spring.jpa;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.hibernate.type.descriptor.java.JavaType;
 import org.springframework.util.ClassUtils;
@@ -94,9 +97,10 @@ final class ValueCodec {
   /** What to look for among plaintext and the values of release 0.4, which are not canonical. */
   List<byte[]> spellings(Object value) {
     List<byte[]> all = new ArrayList<>(List.of(bytesOf(value, format.text())));
+    Set<ByteBuffer> seen = new HashSet<>(List.of(ByteBuffer.wrap(all.get(0))));
     for (Function<Object, String> variant : format.variants()) {
       byte[] text = bytesOf(value, variant);
-      if (all.stream().noneMatch(each -> Arrays.equals(each, text))) {
+      if (seen.add(ByteBuffer.wrap(text))) {
         all.add(text);
       }
     }

@@ -84,15 +84,11 @@ final class TwinModel {
 
   private final boolean hasPlaintext;
 
-  /** Among plaintext, a lookup finds a time only with its own offset or in UTC. */
   TwinModel(long seed, boolean hasPlaintext) {
     this.hasPlaintext = hasPlaintext;
     this.seed = seed;
     SplittableRandom random = new SplittableRandom(seed);
-    List<?> values = TYPED.get(Math.floorMod(seed, TYPED.size()));
-    typed =
-        values.subList(
-            hasPlaintext && values.get(0) instanceof OffsetDateTime ? 1 : 0, values.size());
+    typed = TYPED.get(Math.floorMod(seed, TYPED.size()));
     for (String name :
         List.of("street", "digits", "code", "email", "surname", "note", "typed", "badge")) {
       boolean isSearchable =

@@ -12,6 +12,8 @@ import io.quorumkeep.test.TestNode;
 import io.quorumkeep.v1.Permission;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -187,5 +191,28 @@ class UpgradeTest {
       isStopped = true;
       running.join();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"+05:45", "America/St_Johns"})
+  void givenTimeThatTheReleaseStored_whenLookedUpInAnotherZone_thenItIsFound(String zone) {
+    String source =
+        "@Entity(name = \"Visit\") public static class Visit { @Id long id;"
+            + " @Encrypted(searchable = true) java.time.ZonedDateTime began; }";
+    ZonedDateTime time = ZonedDateTime.parse("2020-08-21T12:00-07:00");
+    Class<?> old = Build.RELEASED.compileOne(source);
+    shop.start(Build.RELEASED, old)
+        .save(Deployment.entity(old, Map.of("began", time.withZoneSameInstant(ZoneId.of(zone)))));
+    Class<?> type = Build.CURRENT.compileOne(source);
+    String find = "select id from Visit where began = :value";
+
+    assertThat(shop.start(type).hql(find, time)).isEqualTo("[0]");
+
+    shop.sql(
+        "create table saved as select * from quorumkeep_column_key;"
+            + "delete from quorumkeep_column_key; delete from visit");
+    Database running = shop.start(type);
+    shop.sql("update quorumkeep_column_key set envelope = (select envelope from saved)");
+    assertThatThrownBy(() -> running.hql(find, time)).hasStackTraceContaining("Restart");
   }
 }
