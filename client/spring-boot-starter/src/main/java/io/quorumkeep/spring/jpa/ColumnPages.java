@@ -79,8 +79,12 @@ final class ColumnPages {
         IntStream.range(0, isPostgres ? width : 0)
             .mapToObj(i -> ", cast(" + column.keys().get(i) + " as text) as key_text_" + i)
             .collect(Collectors.joining());
+    // H2 would reuse the result that the same statement had at another isolation level.
+    String level =
+        Sql.showsAllRows(connection) ? "/* " + connection.getTransactionIsolation() + " */ " : "";
     String sql =
         "select "
+            + level
             + column.access().read()
             + " as stored_value, "
             + keys

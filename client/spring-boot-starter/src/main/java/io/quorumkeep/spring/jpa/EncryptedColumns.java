@@ -3,6 +3,7 @@ package io.quorumkeep.spring.jpa;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
@@ -19,7 +20,7 @@ public final class EncryptedColumns {
   private final Coverage.Scope scope;
 
   EncryptedColumns() {
-    this(new CopyOnWriteArrayList<>(), new Coverage.Scope(null, null));
+    this(new CopyOnWriteArrayList<>(), Coverage.Scope.DEFAULT);
   }
 
   private EncryptedColumns(List<PersistenceUnit> units, Coverage.Scope scope) {
@@ -35,7 +36,12 @@ public final class EncryptedColumns {
   public EncryptedColumns forTenants(Collection<?> identifiers) {
     Assert.notEmpty(identifiers, "pass the identifiers of all tenants");
     return new EncryptedColumns(
-        units, new Coverage.Scope(List.copyOf(identifiers), scope.sources()));
+        units,
+        new Coverage.Scope(
+            List.copyOf(identifiers),
+            scope.sources(),
+            scope.exceptedTables(),
+            scope.assumesAllRowsVisible()));
   }
 
   /**
@@ -45,7 +51,35 @@ public final class EncryptedColumns {
    */
   public EncryptedColumns forDataSources(Collection<? extends DataSource> sources) {
     Assert.notEmpty(sources, "pass a data source for each writable database");
-    return new EncryptedColumns(units, new Coverage.Scope(scope.tenants(), List.copyOf(sources)));
+    return new EncryptedColumns(
+        units,
+        new Coverage.Scope(
+            scope.tenants(),
+            List.copyOf(sources),
+            scope.exceptedTables(),
+            scope.assumesAllRowsVisible()));
+  }
+
+  /**
+   * Does not look for copies in these unmapped tables. The caller vouches that nothing in them
+   * needs the key.
+   *
+   * @param names each as {@code schema.table}, as in a report
+   */
+  public EncryptedColumns exceptTables(Collection<String> names) {
+    return new EncryptedColumns(
+        units,
+        new Coverage.Scope(
+            scope.tenants(), scope.sources(), Set.copyOf(names), scope.assumesAllRowsVisible()));
+  }
+
+  /**
+   * For views, and for databases other than PostgreSQL, MySQL and H2. The caller vouches that they
+   * hide no row, and that no transaction from before the rotation is open.
+   */
+  public EncryptedColumns assumingAllRowsVisible() {
+    return new EncryptedColumns(
+        units, new Coverage.Scope(scope.tenants(), scope.sources(), scope.exceptedTables(), true));
   }
 
   List<PersistenceUnit> units() {

@@ -13,7 +13,7 @@ import org.hibernate.dialect.PostgreSQLDialect;
 
 /**
  * Waits for the transactions that are open now, without blocking any. Only PostgreSQL shows them to
- * an ordinary user.
+ * an ordinary user. Elsewhere a count reads their values, or {@link Coverage} reports a gap.
  */
 final class OpenTransactions {
   private static final Duration MAX_WAIT = Duration.ofMinutes(1);

@@ -90,24 +90,50 @@ final class ReEncryption {
     // A value that is not committed yet may need an earlier version.
     OpenTransactions.awaitWriters(view, column.table().name())
         .ifPresent(reason -> tally.gap(column.attribute(), where + reason));
+    Tally uncommitted = new Tally();
+    Connection connection = view.connection();
+    if (Sql.showsAllRows(connection)) {
+      int isolation = connection.getTransactionIsolation();
+      try {
+        connection.setTransactionIsolation(Connection.TRANSACTION_READ_UNCOMMITTED);
+        countInto(uncommitted, column, view, where);
+        connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+        countInto(tally, column, view, where);
+      } finally {
+        connection.setTransactionIsolation(isolation);
+      }
+    } else {
+      countInto(tally, column, view, where);
+    }
+    if (!tally.covers(uncommitted)) {
+      tally.gap(
+          column.attribute(),
+          where
+              + "an open transaction has values of another version or form."
+              + " Call it again once that has ended");
+    }
+  }
+
+  private void countInto(Tally sum, EncryptedColumn column, KeyView view, String where)
+      throws SQLException {
     ColumnPages pages = new ColumnPages(column, view.connection());
     for (List<Row> page = pages.next(); !page.isEmpty(); page = pages.next()) {
       loadDataKeys(column.values(), page);
       view.forget();
       for (Row row : page) {
-        if (tally.read() % 100_000 == 0) {
+        if (sum.read() % 100_000 == 0) {
           LogFactory.getLog(EncryptedColumns.class)
-              .info(column.attribute() + ": counted " + tally.report().read() + " values so far");
+              .info(column.attribute() + ": counted " + sum.report().read() + " values so far");
         }
-        String problem = count(column, row, view);
+        String problem = countInto(sum, column, row, view);
         if (problem != null) {
-          tally.fail(column, row.key(), where + problem);
+          sum.fail(column, row.key(), where + problem);
         }
       }
     }
   }
 
-  private @Nullable String count(EncryptedColumn column, Row row, KeyView view)
+  private @Nullable String countInto(Tally sum, EncryptedColumn column, Row row, KeyView view)
       throws SQLException {
     StoredValues values = column.values();
     try {
@@ -122,7 +148,7 @@ final class ReEncryption {
         }
       }
       String version = values.versionOf(row.stored(), view);
-      tally.needs(version, 1);
+      sum.needs(version, 1);
       boolean isAsDeclared =
           values.verify(row.stored(), view) || version == null || writesPlaintext;
       return reasons.getOrDefault(

@@ -119,6 +119,11 @@ final class Sql {
     return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
   }
 
+  /** These have no row-level security, and can read what is not committed. */
+  static boolean showsAllRows(Connection connection) throws SQLException {
+    return connection.getMetaData().getDatabaseProductName().matches("H2|MySQL");
+  }
+
   /** With JDBC's own limit, PostgreSQL sorts all rows. */
   static String limit(Connection connection, int rows) throws SQLException {
     return connection.getMetaData().getDatabaseProductName().matches("MySQL|MariaDB|SQLite")

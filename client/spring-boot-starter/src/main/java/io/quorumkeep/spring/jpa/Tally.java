@@ -51,6 +51,13 @@ final class Tally {
     gaps.add(new KeyVersionReport.Failure(attribute, List.of(), reason));
   }
 
+  /** Whether the other has no kind of value that this lacks. */
+  boolean covers(Tally other) {
+    return versions.keySet().containsAll(other.versions.keySet())
+        && (plaintext > 0 || other.plaintext == 0)
+        && (failed > 0 || other.failed == 0);
+  }
+
   KeyVersionReport report() {
     return new KeyVersionReport(
         read,

@@ -159,7 +159,7 @@ final class Deployment implements AutoCloseable {
     new KeyReplacement(
             unit,
             unit.columns(),
-            new Coverage(unit, unit.columns(), new Coverage.Scope(null, null), tally),
+            new Coverage(unit, unit.columns(), Coverage.Scope.DEFAULT, tally),
             tally)
         .begin();
     assertThat(instance.column("select envelope from quorumkeep_column_key"))

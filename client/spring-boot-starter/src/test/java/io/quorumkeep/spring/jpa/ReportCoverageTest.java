@@ -165,7 +165,7 @@ class ReportCoverageTest {
           assertThat(
                   columns.forTenants(List.of("acme", "zata")).reEncrypt(Customer.class).failures())
               .asString()
-              .contains("zata has none", "\"zeta\".\"customer\"");
+              .contains("zata has none", "zeta.customer");
           KeyVersionReport report =
               columns.forTenants(List.of("acme", "zeta")).reEncrypt(Customer.class);
           assertThat(report.failures()).isEmpty();
@@ -267,7 +267,7 @@ class ReportCoverageTest {
     assertThat(instance.columns().countByVersion(Customer.class).failures())
         .hasSize(2)
         .asString()
-        .contains("\"archive\" also has values", "was changed");
+        .contains("public.archive also has values", "was changed");
   }
 
   @Test
