@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorumkeep.common.BoundedBody;
 import io.quorumkeep.common.EnvironmentProxy;
 import io.quorumkeep.tls.ClientTls;
-import io.quorumkeep.tls.Pem;
 import io.quorumkeep.tls.TlsIdentity;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -14,12 +13,16 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP client whose responses are bounded in time and length. It follows no redirects. */
@@ -27,6 +30,7 @@ public final class BoundedHttpClient {
   private final HttpClient client;
   private final Duration timeout;
   private final int maxBytes;
+  private volatile List<X509Certificate> serverChain = List.of();
 
   /**
    * Makes a client.
@@ -53,13 +57,27 @@ public final class BoundedHttpClient {
   /** Trusts {@code ca} or else the CAs of Java, and presents {@code identity} if there is one. */
   public static SSLContext tls(String server, @Nullable Path ca, @Nullable TlsIdentity identity) {
     try {
-      if (ca == null && identity == null) {
+      // Only the default context presents the certificate of javax.net.ssl.keyStore.
+      if (ca == null && identity == null && System.getProperty("javax.net.ssl.keyStore") != null) {
         return SSLContext.getDefault();
       }
-      return ClientTls.context(
-          ca == null ? List.of() : Pem.certificates("the CA of " + server, ca), identity);
+      return ClientTls.reloading("the CA of " + server, ca, identity);
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("cannot trust the CA of " + server + " in " + ca, e);
+    }
+  }
+
+  /** As of the last response. Empty before that, and without TLS. */
+  public List<X509Certificate> serverChain() {
+    return serverChain;
+  }
+
+  private void noteServer(SSLSession session) {
+    try {
+      serverChain =
+          Stream.of(session.getPeerCertificates()).map(X509Certificate.class::cast).toList();
+    } catch (SSLPeerUnverifiedException anonymous) {
+      serverChain = List.of();
     }
   }
 
@@ -75,7 +93,11 @@ public final class BoundedHttpClient {
         client.sendAsync(
             request.build(),
             headers -> HttpResponse.BodySubscribers.mapping(new BoundedBody(maxBytes), decoder));
-    return call.copy()
+    return call.thenApply(
+            response -> {
+              response.sslSession().ifPresent(this::noteServer);
+              return response;
+            })
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete((response, failure) -> call.cancel(/* mayInterruptIfRunning= */ true));
   }

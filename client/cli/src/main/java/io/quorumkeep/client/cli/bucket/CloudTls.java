@@ -2,11 +2,9 @@
 package io.quorumkeep.client.cli.bucket;
 
 import io.quorumkeep.tls.ClientTls;
-import io.quorumkeep.tls.Pem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 
@@ -20,8 +18,7 @@ public final class CloudTls {
   public static SSLContext of(Map<String, String> environment) {
     String file = environment.getOrDefault(VARIABLE, "");
     try {
-      return ClientTls.context(
-          file.isEmpty() ? List.of() : Pem.certificates(VARIABLE, Path.of(file)), null);
+      return ClientTls.reloading(VARIABLE, file.isEmpty() ? null : Path.of(file), null);
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalArgumentException("cannot trust the CAs in " + VARIABLE, e);
     }

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli.s3;
 
-import io.quorumkeep.tls.Pem;
-import io.quorumkeep.tls.TrustManagers;
+import io.quorumkeep.tls.ReloadingTrustManager;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -83,7 +82,7 @@ final class S3Connection {
 
   private static TlsTrustManagersProvider trusting(Path file) {
     try {
-      TrustManager[] trust = TrustManagers.of(Pem.certificates("CA", file));
+      TrustManager[] trust = {new ReloadingTrustManager("CA", file)};
       return () -> trust;
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalArgumentException(
