@@ -59,6 +59,8 @@ public final class GrpcTransport extends Transport {
             .maxInboundMessageSize(MAX_RESPONSE_BYTES)
             .userAgent("quorumkeep-java")
             .build();
+    // The former certificate may be revoked next. Calls in flight end on their connections.
+    credentials.onRenewal(channel::enterIdle);
   }
 
   @Override

@@ -46,6 +46,7 @@ public final class TlsCredentials implements AutoCloseable {
   private static final long POLL_SECONDS = 2;
 
   private final List<Runnable> watchers = new ArrayList<>();
+  private volatile Runnable onRenewal = () -> {};
   private @Nullable SSLContext given;
   private @Nullable KeyManager keys;
   private @Nullable TrustManager verifier;
@@ -95,7 +96,13 @@ public final class TlsCredentials implements AutoCloseable {
         };
     keys = renewable;
     use.accept(renewal.current());
-    renewal.start(use);
+    renewal.start(
+        use.andThen(
+            renewed -> {
+              if (!renewed.chain().equals(renewal.current().chain())) {
+                onRenewal.run();
+              }
+            }));
     watchers.add(renewal::close);
   }
 
@@ -140,6 +147,11 @@ public final class TlsCredentials implements AutoCloseable {
         throw unusable(e);
       }
     };
+  }
+
+  /** Runs after new connections have begun to show another certificate. */
+  void onRenewal(Runnable listener) {
+    onRenewal = listener;
   }
 
   SslContext forGrpc() {
