@@ -52,6 +52,13 @@ final class PemText {
     try {
       List<PemBlock> all = PemBlock.in(content);
       List<PemBlock> found = all.stream().filter(block -> wanted.test(block.type())).toList();
+      if (found.isEmpty() && all.stream().anyMatch(block -> block.type().equals("CMS"))) {
+        throw new RecoveryException(
+            "the file "
+                + file
+                + " is encrypted for its holder, who decrypts it with:"
+                + " openssl cms -decrypt -inform PEM -in FILE -inkey HOLDER.key");
+      }
       if (found.isEmpty()) {
         throw new RecoveryException(
             "the file "

@@ -4,8 +4,12 @@ package io.quorumkeep.client.cli.cluster;
 import io.quorumkeep.client.cli.args.CommonHelp;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.v1.AcceptGapRequest;
 import io.quorumkeep.v1.ClusterServiceGrpc;
+import io.quorumkeep.v1.RotateRootKeysRequest;
+import io.quorumkeep.v1.RotateRootKeysResponse;
 import java.util.List;
 
 /** Commands about the cluster. */
@@ -66,12 +70,29 @@ public final class ClusterCommands {
                 "rotate-root-keys",
                 ClusterServiceGrpc.getRotateRootKeysMethod(),
                 "Generates a new root key on each node, for its configured providers.")
-            .field("--reason", CommonHelp.WHY),
+            .field("--reason", CommonHelp.WHY)
+            .does(ClusterCommands::rotateRootKeys),
         UnsealCommand.command(),
         CliCommand.calling(
             "seal-status",
             ClusterServiceGrpc.getGetSealStatusMethod(),
             "Shows whether the responding node is sealed and which shares it has."));
+  }
+
+  private static ExitCode rotateRootKeys(CommandContext invocation) {
+    RotateRootKeysResponse response =
+        invocation
+            .admin()
+            .rotateRootKeys(invocation.fillFlags(RotateRootKeysRequest.newBuilder()).build());
+    invocation.print(response);
+    if (response.getUnconfirmedNodesCount() == 0) {
+      return ExitCode.OK;
+    }
+    invocation.message(
+        "error: the former providers may still open "
+            + String.join(", ", response.getUnconfirmedNodesList())
+            + ". See the log there, and repeat the command");
+    return ExitCode.UNAVAILABLE;
   }
 
   private static List<CliCommand> ofMembers() {

@@ -189,6 +189,9 @@ public final class OutputPrinter {
 
   /** Prints one field a line, and what is repeated as a table of its own. */
   void printFields(Message message) {
+    if (message.getDescriptorForType().getFields().isEmpty()) {
+      return;
+    }
     TextTable fields = new TextTable("FIELD", "VALUE");
     List<TextTable> lists = new ArrayList<>();
     addFields(message, "", fields, lists);
