@@ -30,11 +30,7 @@ record BundleFiles(Inventory inventory) {
             "name: \"" + inventory.name() + "\"",
             "trustDomain: \"" + inventory.trustDomain() + "\""));
     sections.put("dataDirectory", " /var/lib/quorumkeep/data");
-    sections.put(
-        "members",
-        IntStream.range(0, inventory.firstMembers())
-            .mapToObj(this::member)
-            .collect(Collectors.joining()));
+    sections.put("members", seeds(index).stream().map(this::member).collect(Collectors.joining()));
     sections.put(
         "client",
         plane(host, inventory.clientAddress(index), "server") + lines("clientCa: client-ca.pem"));
@@ -44,14 +40,16 @@ record BundleFiles(Inventory inventory) {
     if (!host.zone().isEmpty()) {
       sections.put("site", lines("name: \"" + host.zone() + "\""));
     }
-    sections.put("grpc", lines("refuseBearerTokens: true"));
+    if (inventory.refusesBearerTokens()) {
+      sections.put("grpc", lines("refuseBearerTokens: true"));
+    }
     sections.put("seal", lines("unsealKey: " + CeremonyCommand.UNSEAL_KEY));
     sections.put("archive", lines("recipients: [" + CeremonyCommand.RECOVERY_CERTIFICATE + "]"));
     sections.put(
         "bootstrap",
         lines(
             "admin: " + inventory.principal("admin"),
-            "joinOnly: " + (index >= inventory.firstMembers())));
+            "joinOnly: " + (index >= inventory.firstMembers() || !inventory.retired().isEmpty())));
     for (String given : sectionsOf(settings)) {
       if (OF_ONE_HOST.contains(given) || given.equals("bootstrap")) {
         throw new IllegalArgumentException(
@@ -65,6 +63,17 @@ record BundleFiles(Inventory inventory) {
             .map(each -> each.getKey() + ":" + each.getValue() + "\n")
             .collect(Collectors.joining())
         + settings.replaceFirst("(?m)^---\\s*$", "");
+  }
+
+  /**
+   * The first members form the cluster. Once one has left, a node with an empty disk may only join.
+   */
+  private List<Integer> seeds(int self) {
+    if (inventory.retired().isEmpty()) {
+      return IntStream.range(0, inventory.firstMembers()).boxed().toList();
+    }
+    List<Integer> others = inventory.living().stream().filter(index -> index != self).toList();
+    return others.isEmpty() ? List.of(self) : others;
   }
 
   private String member(int index) {
@@ -109,8 +118,8 @@ record BundleFiles(Inventory inventory) {
   /** For {@code --config}. Paths in it start from its own directory. */
   String clientSettings(String client) {
     String nodes =
-        IntStream.range(0, inventory.firstMembers())
-            .mapToObj(index -> inventory.clientAddress(index).toString())
+        inventory.living().stream()
+            .map(index -> inventory.clientAddress(index).toString())
             .collect(Collectors.joining(","));
     return String.format(
         Locale.ROOT,

@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +22,9 @@ import java.util.stream.Stream;
  * @param witness the host of the witness; empty for none
  * @param requestsCertificates whether another CA issues them
  * @param sharedNames that the server certificates of all nodes have
+ * @param clients the names of their bundles
+ * @param retired the names of the nodes whose hosts are gone
+ * @param refusesBearerTokens false for a cluster of release 0.4, whose clients may send them
  */
 record Inventory(
     String name,
@@ -29,7 +34,13 @@ record Inventory(
     int firstMembers,
     String witness,
     boolean requestsCertificates,
-    List<String> sharedNames) {
+    List<String> sharedNames,
+    List<String> clients,
+    List<String> retired,
+    boolean refusesBearerTokens) {
+  static final String WITNESS = "witness";
+  static final String CLIENTS = "clients";
+  static final List<String> FIRST_CLIENTS = List.of("admin", "approver", "backup");
   static final String FILE = "inventory.properties";
 
   /**
@@ -74,9 +85,36 @@ record Inventory(
         Integer.parseInt(saved.getProperty("firstMembers", "")),
         saved.getProperty("witness", ""),
         Boolean.parseBoolean(saved.getProperty("requestsCertificates")),
-        Stream.of(saved.getProperty("sharedNames", "").split(" ", -1))
-            .filter(each -> !each.isEmpty())
-            .toList());
+        words(saved, "sharedNames"),
+        saved.containsKey("clients") ? words(saved, "clients") : clientsIn(directory),
+        words(saved, "retired"),
+        Boolean.parseBoolean(saved.getProperty("refusesBearerTokens")));
+  }
+
+  private static List<String> words(Properties saved, String key) {
+    return Stream.of(saved.getProperty(key, "").split(" ", -1))
+        .filter(each -> !each.isEmpty())
+        .toList();
+  }
+
+  /** Release 0.4 did not list them. */
+  private static List<String> clientsIn(Path directory) throws IOException {
+    if (Files.notExists(directory.resolve(CLIENTS))) {
+      return FIRST_CLIENTS;
+    }
+    try (Stream<Path> bundles = Files.list(directory.resolve(CLIENTS))) {
+      return union(
+          FIRST_CLIENTS,
+          bundles
+              .filter(Files::isDirectory)
+              .map(each -> String.valueOf(each.getFileName()))
+              .sorted()
+              .toList());
+    }
+  }
+
+  private static List<String> union(List<String> some, List<String> more) {
+    return Stream.concat(some.stream(), more.stream()).distinct().toList();
   }
 
   void write(Path directory) throws IOException {
@@ -93,31 +131,94 @@ record Inventory(
             "witness=" + witness,
             "requestsCertificates=" + requestsCertificates,
             "sharedNames=" + String.join(" ", sharedNames),
+            "clients=" + String.join(" ", clients),
+            "retired=" + String.join(" ", retired),
+            "refusesBearerTokens=" + refusesBearerTokens,
             ""));
   }
 
   Inventory with(Host added) {
-    return new Inventory(
-        name,
-        trustDomain,
-        port,
+
+    return changed(
         Stream.concat(hosts.stream(), Stream.of(added)).toList(),
-        firstMembers,
         witness,
-        requestsCertificates,
-        sharedNames);
+        sharedNames,
+        clients,
+        retired);
   }
 
   Inventory withSharedNames(List<String> added) {
+    return changed(hosts, witness, union(sharedNames, added), clients, retired);
+  }
+
+  Inventory withWitness(String host) {
+    return changed(hosts, host, sharedNames, clients, retired);
+  }
+
+  Inventory withClient(String added) {
+    if (!added.matches("[a-z0-9][a-z0-9-]*")) {
+      throw new IllegalArgumentException("a client's name has only a-z, 0-9 and \"-\"");
+    }
+    return changed(hosts, witness, sharedNames, union(clients, List.of(added)), retired);
+  }
+
+  Inventory without(String bundle) {
+    return changed(
+        hosts,
+        requireBundle(bundle).equals(WITNESS) ? "" : witness,
+        sharedNames,
+        clients.stream().filter(each -> !clientBundle(each).equals(bundle)).toList(),
+        bundle.startsWith("node-") ? union(retired, List.of(bundle)) : retired);
+  }
+
+  private Inventory changed(
+      List<Host> nextHosts,
+      String nextWitness,
+      List<String> nextNames,
+      List<String> nextClients,
+      List<String> nextRetired) {
     return new Inventory(
         name,
         trustDomain,
         port,
-        hosts,
+        nextHosts,
         firstMembers,
-        witness,
+        nextWitness,
         requestsCertificates,
-        Stream.concat(sharedNames.stream(), added.stream()).distinct().toList());
+        nextNames,
+        nextClients,
+        nextRetired,
+        refusesBearerTokens);
+  }
+
+  /** The indexes of the hosts that are not retired. */
+  List<Integer> living() {
+    return IntStream.range(0, hosts.size())
+        .filter(index -> !retired.contains(nodeName(index)))
+        .boxed()
+        .toList();
+  }
+
+  /** By their paths in the directory. */
+  List<String> bundles() {
+    List<String> all = new ArrayList<>(living().stream().map(Inventory::nodeName).toList());
+    if (!witness.isEmpty()) {
+      all.add(WITNESS);
+    }
+    clients.forEach(each -> all.add(clientBundle(each)));
+    return all;
+  }
+
+  String requireBundle(String bundle) {
+    if (!bundles().contains(bundle)) {
+      throw new IllegalArgumentException(
+          "there is no bundle " + bundle + "; the bundles are " + String.join(", ", bundles()));
+    }
+    return bundle;
+  }
+
+  static String clientBundle(String client) {
+    return CLIENTS + "/" + client;
   }
 
   static String nodeName(int index) {
