@@ -185,6 +185,26 @@ groups:
           description: "Once its audit outbox is full, {{ $labels.job }} will refuse all requests."
           runbook_url: docs/operations/runbooks.md#quorumkeepauditstopped
 
+      - alert: QuorumkeepAuditOutboxFills
+        expr: >-
+          max by (job) (predict_linear(quorumkeep_audit_outbox_records[5m], 2 * 3600) > quorumkeep_audit_outbox_max_records
+          and quorumkeep_audit_outbox_oldest_seconds > 60)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: The audit outbox will be full within two hours.
+          description: "{{ $labels.job }} will then refuse all key uses."
+          runbook_url: docs/operations/runbooks.md#quorumkeepauditoutboxfills
+
+      - alert: QuorumkeepProductionGap
+        expr: max by (job, safeguard) (quorumkeep_production_gaps) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: A safeguard is missing.
+          description: "{{ $labels.job }} has an open gap in {{ $labels.safeguard }}."
+          runbook_url: docs/operations/runbooks.md#quorumkeepproductiongap
+
       - alert: QuorumkeepCertificateEnds
         expr: quorumkeep_cert_expiry_timestamp_seconds - time() < 21 * 86400
         for: 1h

@@ -202,6 +202,22 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS{alertname="QuorumkeepWitnessFails", alertstate="firing"})', eval_time: 25m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="QuorumkeepWitnessFails", alertstate="firing"})', eval_time: 35m, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepAuditOutboxFills
+    interval: 1m
+    input_series:
+      - {series: 'quorumkeep_audit_outbox_records{job="pay/quorumkeep", instance="0"}', values: '0+60000x20 2400000+1200000x20'}
+      - {series: 'quorumkeep_audit_outbox_max_records{job="pay/quorumkeep", instance="0"}', values: '50000000x40'}
+      - {series: 'quorumkeep_audit_outbox_oldest_seconds{job="pay/quorumkeep", instance="0"}', values: '0+60x40'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepAuditOutboxFills", alertstate="firing"})', eval_time: 20m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepAuditOutboxFills", alertstate="firing"})', eval_time: 28m, exp_samples: [{labels: '{}', value: 1}]}
+  - name: QuorumkeepProductionGap
+    interval: 1m
+    input_series:
+      - {series: 'quorumkeep_production_gaps{job="pay/quorumkeep", instance="0"}', values: '0x10 1x50'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="QuorumkeepProductionGap", alertstate="firing"})', eval_time: 30m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="QuorumkeepProductionGap", alertstate="firing"})', eval_time: 45m, exp_samples: [{labels: '{}', value: 1}]}
   - name: QuorumkeepAuditLate
     interval: 1m
     input_series:

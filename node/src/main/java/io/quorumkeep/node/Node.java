@@ -13,6 +13,7 @@ import io.quorumkeep.node.cluster.healing.Quarantine;
 import io.quorumkeep.node.cluster.healing.RejoinMonitor;
 import io.quorumkeep.node.cluster.healing.ReplicaFault;
 import io.quorumkeep.node.cluster.health.Offload;
+import io.quorumkeep.node.cluster.health.ReadyMembers;
 import io.quorumkeep.node.cluster.kubernetes.StatefulSetScaleSource;
 import io.quorumkeep.node.crypto.Argon2Cost;
 import io.quorumkeep.node.crypto.EntropySource;
@@ -37,6 +38,7 @@ import io.quorumkeep.node.server.observability.AuditMetrics;
 import io.quorumkeep.node.server.observability.HealthCheck;
 import io.quorumkeep.node.server.observability.Metrics;
 import io.quorumkeep.node.server.observability.ReadinessChecks;
+import io.quorumkeep.node.server.observability.SystemdNotifier;
 import io.quorumkeep.node.server.setup.AuditExportRunner;
 import io.quorumkeep.node.server.setup.AuditTrailEvidence;
 import io.quorumkeep.node.server.setup.AuditTrailSources;
@@ -44,6 +46,7 @@ import io.quorumkeep.node.server.setup.CheckpointExporter;
 import io.quorumkeep.node.server.setup.DataDirectoryId;
 import io.quorumkeep.node.server.setup.DiskScrubber;
 import io.quorumkeep.node.server.setup.FencingHaltPolicy;
+import io.quorumkeep.node.server.setup.HostChecks;
 import io.quorumkeep.node.server.setup.HttpApiFactory;
 import io.quorumkeep.node.server.setup.KmipServerFactory;
 import io.quorumkeep.node.server.setup.NodeSettings;
@@ -180,6 +183,7 @@ public final class Node implements AutoCloseable {
     ApiGateway gateway =
         replica.gateway(calculators, new PayloadLimits(config.limits().maxMessageBytes()));
     this.api = resources.add(apiServer(config, gateway));
+    api.disconnectIf(gateway::shouldReconnect);
     this.jwtAuthenticator = resources.add(JwtAuthenticator.start(config.issuers(), context.time()));
     this.http =
         Optional.ofNullable(config.http().listen()).map(at -> httpPlane(config, at, gateway));
@@ -193,7 +197,19 @@ public final class Node implements AutoCloseable {
     StartupGate startupGate =
         new StartupGate(
             this::openClientPlane, replica.raft().log(), replica.commands(), openingThread);
+    reportHealth(config, auditMetrics, rejoin, startupGate);
+    startupGate.start();
+    rejoin.start(config.node(), replica.faults(), replica.materials()::isSealed, openingThread);
+    new PollingLoop(openingThread, HEALTH_INTERVAL).start(this::publishHealth);
+  }
+
+  private void reportHealth(
+      NodeConfig config, AuditMetrics auditMetrics, RejoinMonitor rejoin, StartupGate startupGate) {
+    HostChecks host =
+        new HostChecks(
+            config, api::identity, replica.raft()::identity, replica.stateMachine()::trust);
     ready.addAll(replica.readiness().checks(auditMetrics));
+    ready.addAll(host.checks());
     ready.add(HealthCheck.warning("checkpoints", this::whyNoCheckpoints));
     ready.add(HealthCheck.warning("restore", () -> replica.stateMachine().ancestors().warning()));
     ready.add(HealthCheck.required("replica", () -> whyFenced().orElseGet(rejoin::problem)));
@@ -202,11 +218,19 @@ public final class Node implements AutoCloseable {
         ready,
         metrics::certificateExpiries,
         new NodeSetupReader(config, () -> List.of(api.identity(), replica.raft().identity())));
+    replica.reportTrust(host::report);
     metrics.watchProduction(
         () -> replica.clusterView().checkProduction(replica.stateMachine()::usage));
-    startupGate.start();
-    rejoin.start(config.node(), replica.faults(), replica.materials()::isSealed, openingThread);
-    new PollingLoop(openingThread, HEALTH_INTERVAL).start(this::publishHealth);
+  }
+
+  /** Also tells the other members whether this one is about to stop. */
+  SystemdNotifier.State serviceState(boolean isStopping) {
+    replica.setStopping(isStopping);
+    ReadyMembers members = replica.readyMembers();
+    return new SystemdNotifier.State(
+        ReadinessChecks.whyUnready(ready),
+        !members.ready().isEmpty(),
+        members.whyNeeded(!replica.materials().isSealed()));
   }
 
   static Node start(NodeConfig config, Context context) {
@@ -232,11 +256,13 @@ public final class Node implements AutoCloseable {
     DataDirectoryId disk = DataDirectoryId.of(data, entropy);
     RootOfTrust root = RootOfTrust.open(config.seal(), entropy, context.passphraseCost());
     resources.add(root.seal());
+    RocksTuning tuning = RocksTuning.DEFAULT.withBlockCache(config.store().blockCacheBytes());
+    var store = resources.add(RocksKeyValueStore.open(data.resolve("store"), tuning, halt));
+    root.refuse(new StateReader(store)::isRetired);
     EpochKeyring keyring =
         resources.add(EpochKeyring.open(data.resolve("epoch"), root.seal(), entropy));
     AlgorithmSelfTest algorithms = selfTest(keyring, entropy);
-    RocksTuning tuning = RocksTuning.DEFAULT.withBlockCache(config.store().blockCacheBytes());
-    var store = resources.add(RocksKeyValueStore.open(data.resolve("store"), tuning, halt));
+
     SystemThreads threads = new SystemThreads();
     resources.onClose(() -> EnumSet.allOf(ThreadRole.class).forEach(threads::end));
     ReplicaPorts ports =
@@ -456,14 +482,14 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * For public-key cryptography: as many threads as there are CPUs, and no more. They give way to
-   * all others, if the JVM was started with {@code -XX:ThreadPriorityPolicy=1}.
+   * For public-key cryptography: as many threads as there are CPUs, and one for a second caller.
+   * They give way to all others, if the JVM was started with {@code -XX:ThreadPriorityPolicy=1}.
    */
   @SuppressWarnings("ThreadPriorityCheck") // without it others only wait longer
   private static ExecutorService calculators() {
     AtomicInteger number = new AtomicInteger();
     return Executors.newFixedThreadPool(
-        Runtime.getRuntime().availableProcessors(),
+        Runtime.getRuntime().availableProcessors() + 1,
         task -> {
           Thread thread = DaemonThreads.create("calculator-" + number.incrementAndGet(), task);
           thread.setPriority(Thread.MIN_PRIORITY);

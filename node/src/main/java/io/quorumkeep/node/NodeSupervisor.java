@@ -13,6 +13,7 @@ import io.quorumkeep.node.server.observability.HealthCheck;
 import io.quorumkeep.node.server.observability.LogGuard;
 import io.quorumkeep.node.server.observability.Metrics;
 import io.quorumkeep.node.server.observability.OperationsServer;
+import io.quorumkeep.node.server.observability.SystemdNotifier;
 import io.quorumkeep.node.server.setup.FencingHaltPolicy;
 import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.ReplicaHealer;
@@ -49,6 +50,8 @@ public final class NodeSupervisor {
   private final Semaphore wakeUp = new Semaphore(0);
   private final CountDownLatch stopRequested = new CountDownLatch(1);
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+
+  private volatile SystemdNotifier.Source serviceState = isStopping -> null;
 
   // Confined to the thread that calls start and run.
   private final ResourceStack resources = new ResourceStack();
@@ -101,6 +104,11 @@ public final class NodeSupervisor {
     stopped.join();
   }
 
+  /** From any thread. */
+  public SystemdNotifier.@Nullable State serviceState(boolean isStopping) {
+    return serviceState.state(isStopping);
+  }
+
   private void startNode() {
     reclaimSpace();
     fencing.onFault(wakeUp::release);
@@ -117,6 +125,7 @@ public final class NodeSupervisor {
               /* embedded= */ false);
       Node started = Node.start(config, context);
       node = started;
+      serviceState = started::serviceState;
       started.metrics().watchLog(logGuard);
       OperationsServer server = serve(started.metrics(), started.liveness(), started.readiness());
       server.serveDigest(started::digest);
@@ -135,6 +144,7 @@ public final class NodeSupervisor {
     closer.start();
     node = null;
     ReplicaHealer healer = new ReplicaHealer(config, journal, quarantine, fault);
+    serviceState = isStopping -> SystemdNotifier.State.waiting("healing: " + healer.problem());
     try (Metrics metrics = new Metrics(Main.version())) {
       metrics.watchHealing(/* fenced= */ true, journal.history());
       metrics.watchDisk(config.dataDirectory());
@@ -164,6 +174,7 @@ public final class NodeSupervisor {
   }
 
   private void shutDown() {
+    serviceState = isStopping -> null;
     try {
       if (node != null) {
         node.close();

@@ -8,9 +8,11 @@ import io.quorumkeep.node.api.KeyHandleProvider;
 import io.quorumkeep.node.api.LeaseChecker;
 import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.api.PayloadLimits;
+import io.quorumkeep.node.api.auth.CallerCertificates;
 import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
+import io.quorumkeep.node.audit.witness.WitnessClient;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
 import io.quorumkeep.node.cluster.healing.FaultReportHandler;
 import io.quorumkeep.node.cluster.healing.ReplicaFence;
@@ -20,9 +22,13 @@ import io.quorumkeep.node.cluster.health.LeaderMonitor;
 import io.quorumkeep.node.cluster.health.MemberProbe;
 import io.quorumkeep.node.cluster.health.MemberReports;
 import io.quorumkeep.node.cluster.health.Offload;
+import io.quorumkeep.node.cluster.health.ReadyMembers;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
+import io.quorumkeep.node.cluster.trust.TrustReporter;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.domain.production.NodeSetup;
+import io.quorumkeep.node.domain.production.ProductionCheck;
+import io.quorumkeep.node.domain.trust.MemberTrust;
 import io.quorumkeep.node.keys.material.CredentialSecretDeriver;
 import io.quorumkeep.node.keys.material.EscrowCopyFactory;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
@@ -31,6 +37,7 @@ import io.quorumkeep.node.keys.material.KeyUseSubmitter;
 import io.quorumkeep.node.keys.seal.EpochKeyring;
 import io.quorumkeep.node.keys.unseal.SealCoordinator;
 import io.quorumkeep.node.runtime.time.Scheduler;
+import io.quorumkeep.node.runtime.time.SystemTime;
 import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.runtime.time.TimeSource;
 import io.quorumkeep.node.server.observability.HealthCheck;
@@ -77,6 +84,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -123,6 +131,8 @@ public final class Replica implements AutoCloseable {
   private final SealArea sealing;
   private final FormationArea formation;
   private final CheckpointArea checkpoints;
+  private final TrustReporter trust;
+  private final CallerCertificates callers;
 
   /** In the order in which they start. */
   private final List<ReplicaArea> areas;
@@ -133,6 +143,8 @@ public final class Replica implements AutoCloseable {
 
   /** As {@code /readyz}. A replica without servers never takes callers off the leader. */
   private volatile BooleanSupplier isServing = () -> false;
+
+  private volatile boolean isStopping;
 
   private Replica(ReplicaPorts ports, ReplicaSettings settings, ReplicaListeners listeners) {
     this.ports = ports;
@@ -176,10 +188,14 @@ public final class Replica implements AutoCloseable {
             members::others, settings.maxClockOffset(), thread(ThreadRole.LEADER_FITNESS), time);
     this.reports =
         new MemberReports(
-            () -> isServing.getAsBoolean(), commit.controller()::intervalForFollowers, time);
+            () -> !isStopping && isServing.getAsBoolean(),
+            commit.controller()::intervalForFollowers,
+            time);
     this.elections = factory.newElectionMonitor(this::raft, clocks);
     this.sealing = SealArea.of(factory, members);
     this.formation = FormationArea.of(factory, members, this::raft);
+    this.trust = factory.newTrustReporter();
+    this.callers = new CallerCertificates(() -> stateMachine.trust().retired(), new SystemTime());
     this.checkpoints = CheckpointArea.of(factory);
     KeyLifecycleArea lifecycle =
         new KeyLifecycleArea(
@@ -326,10 +342,15 @@ public final class Replica implements AutoCloseable {
         images,
         () -> stateMachine.features().featureLevel(),
         origin -> stateMachine.grants().at(ports.time().now(), origin),
+        callers,
         thread(ThreadRole.ARCHIVE),
         this::storeConfirmed,
         backups.waiters(),
         this::isSealedByCommand);
+  }
+
+  void reportTrust(Supplier<MemberTrust> tls) {
+    trust.start(tls);
   }
 
   void reportHealth(
@@ -344,7 +365,42 @@ public final class Replica implements AutoCloseable {
                 certificates.get(),
                 witnesses.count(),
                 witnesses.witnessProblems(),
-                ReadinessChecks.otherWarnings(checks));
+                ReadinessChecks.otherWarnings(checks),
+                unreadyMembers(ReadinessChecks.whyUnready(checks)),
+                overdueCertificates());
+  }
+
+  ReadyMembers readyMembers() {
+    return ReadyMembers.of(raft.log().status(), reports);
+  }
+
+  /** While this is set, the other members do not count on this one. It goes on serving. */
+  void setStopping(boolean is) {
+    isStopping = is;
+  }
+
+  private SortedMap<String, String> unreadyMembers(String ownProblem) {
+    SortedMap<String, String> all = new TreeMap<>(Map.of(settings.node(), ownProblem));
+    all.values().removeIf(String::isEmpty);
+    readyMembers().unready().forEach(node -> all.put(node, "it is down, sealed or not ready"));
+    return all;
+  }
+
+  private SortedMap<String, Instant> overdueCertificates() {
+    SortedMap<String, Instant> ends = callers.expiring();
+    for (WitnessClient witness : ports.witnesses()) {
+      witness
+          .certificate()
+          .filter(
+              each ->
+                  ProductionCheck.isRenewalOverdue(
+                      each.getNotBefore().toInstant(),
+                      each.getNotAfter().toInstant(),
+                      ports.time().now()))
+          .ifPresent(
+              each -> ends.put("witness-" + witness.key().name(), each.getNotAfter().toInstant()));
+    }
+    return ends;
   }
 
   ClusterView clusterView() {
@@ -367,6 +423,7 @@ public final class Replica implements AutoCloseable {
         raft,
         elections,
         this::whyNotFormed,
+        factory.localKeys()::problem,
         () -> materials.isSealed() ? whySealed() : "",
         clocks,
         fitness,
@@ -388,7 +445,9 @@ public final class Replica implements AutoCloseable {
 
   /** Why this node is sealed, if it is. */
   String whySealed() {
-    return keyring.whyLacking(clusterId());
+    return factory.localKeys().problem().isEmpty()
+        ? keyring.whyLacking(clusterId())
+        : "this node has a retired key";
   }
 
   /** The epochs whose secrets this node has. */
@@ -489,6 +548,7 @@ public final class Replica implements AutoCloseable {
     rowScrubber.stop();
     clocks.stop();
     elections.stop();
+    trust.stop();
     areas.forEach(ReplicaArea::stop);
     members.stop();
     comparator.stop();

@@ -41,7 +41,10 @@ import io.quorumkeep.node.runtime.time.SystemThreads;
 import io.quorumkeep.node.runtime.time.ThreadRole;
 import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.StorageCodec;
+import io.quorumkeep.node.state.commit.AdmissionControl;
+import io.quorumkeep.node.state.commit.AuditBacklogLimit;
 import io.quorumkeep.node.state.commit.BatchObserver;
 import io.quorumkeep.node.state.commit.BatchSettings;
 import io.quorumkeep.node.state.commit.InternalCommands;
@@ -76,6 +79,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
@@ -159,7 +163,7 @@ public final class SingleNode implements AutoCloseable {
                 ReplicaSettings.rulesOfThisBuild(),
                 new ClusterStateMachine.Capacity(20_000, 64 << 20),
                 settings,
-                facts -> refusal::get,
+                this::admission,
                 SMALL_PAGES,
                 /* erasesDaily= */ false,
                 /* signsRegularly= */ false,
@@ -449,6 +453,23 @@ public final class SingleNode implements AutoCloseable {
 
   public void leaderless(boolean none) {
     log.leaderless(none);
+  }
+
+  private AdmissionControl admission(Supplier<ClusterFacts> facts) {
+    AdmissionControl full = new AuditBacklogLimit(facts, -1);
+    return new AdmissionControl() {
+      @Override
+      public @Nullable RequestFailure check() {
+        return refusal.get();
+      }
+
+      @Override
+      public @Nullable RequestFailure checkWithReserve(Object account) {
+        return check() == RequestFailure.AUDIT_OUTBOX_FULL
+            ? full.checkWithReserve(account)
+            : check();
+      }
+    };
   }
 
   /** Requests are refused from now on; null ends it. */

@@ -2,6 +2,7 @@
 package io.quorumkeep.raft;
 
 import com.google.protobuf.ByteString;
+import io.quorumkeep.tls.CertificatePath;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
@@ -66,6 +67,11 @@ public interface ReplicatedStateMachine {
    * copy them. Afterwards {@link #applied()} is the checkpoint's position.
    */
   void restore(Path directory);
+
+  /** Whether a peer with this certificate must be refused. From any thread, for each message. */
+  default boolean isRevoked(String principal, CertificatePath path) {
+    return false;
+  }
 
   /** This node became, or ceased to be, the leader. May come from any thread; must not block. */
   void role(Role role, long term);

@@ -52,6 +52,11 @@ final class SimRecoveryKeyHolder {
       }
 
       @Override
+      public List<String> fingerprints() {
+        return names();
+      }
+
+      @Override
       public List<String> names() {
         return configured.getOrDefault(node, List.of());
       }

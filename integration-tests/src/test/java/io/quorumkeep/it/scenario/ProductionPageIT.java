@@ -41,7 +41,7 @@ class ProductionPageIT {
   void givenThreeHosts_whenThePageIsFollowed_thenTheCheckIsCleanUntilASafeguardIsTakenAway()
       throws Exception {
     try (TestHosts hosts = new TestHosts(directory, KAFKA.broker().bootstrapServers())) {
-      List<MatchResult> blocks = blocks("## On machines");
+      List<MatchResult> blocks = blocks(PAGE, "## On machines");
       assertThat(
               blocks.stream()
                   .filter(block -> block.group(1).equals("sh"))
@@ -54,7 +54,7 @@ class ProductionPageIT {
       assertThat(hosts.doctor("node-1").output())
           .containsPattern("ok +kafka ")
           .containsPattern("ok +witness ");
-      renewAndAddANode(hosts);
+      renewAndReplaceAHost(hosts);
       hosts.stop("quorumkeep-witness");
       succeed(hosts, "quorumkeep key create pay/card");
       await()
@@ -64,13 +64,15 @@ class ProductionPageIT {
               () ->
                   assertThat(hosts.run("quorumkeep cluster check").output())
                       .containsPattern("witnesses +GAP"));
-      assertThat(hosts.doctor("node-1").output()).containsPattern("BROKEN +witness ");
+      assertThat(hosts.doctor("node-2").output()).containsPattern("BROKEN +witness ");
     }
   }
 
-  private static void renewAndAddANode(TestHosts hosts) throws IOException {
+  private static void renewAndReplaceAHost(TestHosts hosts) throws IOException {
     String before = Files.readString(hosts.etc("node-1").resolve("peer.pem"));
-    follow(blocks("### Renew certificates, and add a node"), hosts);
+    for (String heading : List.of("## Renew the certificates", "## Replace a host")) {
+      follow(blocks(PAGE.resolveSibling("procedures.md"), heading), hosts);
+    }
 
     assertThat(hosts.etc("node-1").resolve("peer.pem")).content().isNotEqualTo(before);
     await()
@@ -126,8 +128,8 @@ class ProductionPageIT {
         .toList();
   }
 
-  private static List<MatchResult> blocks(String heading) throws IOException {
-    String page = Files.readString(PAGE);
+  private static List<MatchResult> blocks(Path file, String heading) throws IOException {
+    String page = Files.readString(file);
     int start = page.indexOf(heading + "\n");
     return BLOCK.matcher(page.substring(start, page.indexOf("\n##", start))).results().toList();
   }

@@ -94,6 +94,10 @@ final class Reach {
           "a simulated node has no root key that shares could open; see UnsealIT",
           "AcceptLoss",
           "only a restored cluster takes it, and no run starts one; see AfterRestoreTest",
+          "RevokeCertificate",
+          "a simulated caller has no certificate; see TrustIT",
+          "RetireTrustedKey",
+          "a simulated node has no CA or unseal key; see TrustIT",
           "AcceptGap",
           "it changes nothing but its audit record; see production-check.txt");
 

@@ -13,6 +13,7 @@ import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.api.operations.SecretFields;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.domain.Account;
+import io.quorumkeep.node.domain.CertificateKeys;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.RequestId;
@@ -213,9 +214,12 @@ public final class ApiGateway {
   private Origin admit(Origin origin, Message request) {
     int level = api.featureLevel();
     PrincipalLengthCheck.check("your certificate", origin.principal(), level);
+    if (api.certificates().hasExpired(origin)) {
+      throw RequestRejectedException.of(
+          ErrorCatalog.LOGIN_ENDED, "your certificate has expired; connect with a new one");
+    }
     if (Feature.PROTOCOL_ADAPTERS.isEnabledAt(level)) {
-      // The end of a certificate is the business of TLS, unless it must bound a token.
-      Origin shown = request instanceof CreateTokenRequest ? origin : origin.withoutCertificate();
+      Origin shown = withLoggedCertificate(origin, request, level);
       if (!Feature.ACCOUNTS.isEnabledAt(level)) {
         shown = withoutAccount(shown, level);
       }
@@ -231,6 +235,24 @@ public final class ApiGateway {
               + ": upgrade all nodes, then finalize the upgrade");
     }
     return new Origin(origin.principal(), origin.source());
+  }
+
+  /** The log needs the end of a certificate only to bound a token. */
+  private static Origin withLoggedCertificate(Origin origin, Message request, int level) {
+    Login login = origin.login();
+    if (login == null || !login.isCertificate()) {
+      return origin;
+    }
+    CertificateKeys keys = Feature.RECORDED_TRUST.isEnabledAt(level) ? login.certificate() : null;
+    if (request instanceof CreateTokenRequest) {
+      return origin.with(login.withCertificate(keys));
+    }
+    return keys == null ? origin.withoutCertificate() : origin.with(Login.ofValidCertificate(keys));
+  }
+
+  /** Whether a connection should end, so that its caller can come back with another certificate. */
+  public boolean shouldReconnect(Origin caller) {
+    return api.certificates().shouldReconnect(caller);
   }
 
   /**

@@ -3,10 +3,12 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.common.CompletionExceptions;
+import io.quorumkeep.node.api.auth.CallerCertificates;
 import io.quorumkeep.node.api.operations.CanonicalMessages;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.ExtendedNamesCheck;
 import io.quorumkeep.node.api.operations.LocalOperation;
+import io.quorumkeep.node.api.operations.MethodSchema;
 import io.quorumkeep.node.api.operations.Operation;
 import io.quorumkeep.node.api.operations.OperationRouter;
 import io.quorumkeep.node.api.operations.OperationRouter.Route;
@@ -16,15 +18,18 @@ import io.quorumkeep.node.api.operations.RequestRejectedException;
 import io.quorumkeep.node.cluster.backup.OffsiteWaiters;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
 import io.quorumkeep.node.domain.RequestId;
+import io.quorumkeep.node.domain.audit.RestoreHandling;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.batch.CommandOutcome;
 import io.quorumkeep.node.domain.batch.ParsedRequest;
 import io.quorumkeep.node.domain.batch.Settled;
 import io.quorumkeep.node.domain.checks.UseChecks;
+import io.quorumkeep.node.domain.credential.LoginLookup;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.keys.material.EscrowCopyFactory;
@@ -70,6 +75,7 @@ public final class OperationDispatcher {
   private final RequestSubmitter submitter;
   private final IntSupplier featureLevel;
   private final Function<Origin, GrantSet> grants;
+  private final CallerCertificates certificates;
   private final Executor worker;
   private final Supplier<CompletableFuture<Void>> storeConfirmed;
   private final EscrowBackfill missing;
@@ -93,6 +99,7 @@ public final class OperationDispatcher {
       EscrowCopyFactory escrowCopies,
       IntSupplier featureLevel,
       Function<Origin, GrantSet> grants,
+      CallerCertificates certificates,
       Executor worker,
       Supplier<CompletableFuture<Void>> storeConfirmed,
       OffsiteWaiters offsite,
@@ -103,10 +110,15 @@ public final class OperationDispatcher {
     this.submitter = submitter;
     this.featureLevel = featureLevel;
     this.grants = grants;
+    this.certificates = certificates;
     this.worker = worker;
     this.storeConfirmed = storeConfirmed;
     this.missing = new EscrowBackfill(submitter, escrowCopies, worker);
     this.lateRecords = new DeferredAuditRecorder(submitter, worker);
+  }
+
+  CallerCertificates certificates() {
+    return certificates;
   }
 
   /**
@@ -129,6 +141,10 @@ public final class OperationDispatcher {
   private <Q extends Message, A extends Message, D> CompletableFuture<A> answer(
       Route<Q, A, D> route, Caller caller, Q request) {
     if (route.operation() instanceof LocalOperation<Q, A, D> local) {
+      if (certificates.isRevoked(caller.origin())) {
+        route.schema().wipe(request);
+        return CompletableFuture.failedFuture(RequestRejectedException.of(LoginLookup.ENDED));
+      }
       Login login = caller.origin().withoutCertificate().login();
       if (login != null && local.needsCertificate()) {
         route.schema().wipe(request);
@@ -236,6 +252,7 @@ public final class OperationDispatcher {
   /** Only the log can tell whether a login other than a certificate still holds. */
   private boolean mayPoll(Route<?, ?, ?> route, Origin origin) {
     return origin.withoutCertificate().login() == null
+        && !certificates.isRevoked(origin)
         && grants.apply(origin).allow(origin.principal(), route.schema().permissions().get(0), "*");
   }
 
@@ -435,6 +452,21 @@ public final class OperationDispatcher {
         .thenCompose(settled -> propose(asking, settled, attempts));
   }
 
+  /** A restore replays exactly the methods that can restrict something. */
+  private RequestSubmitter submitterOf(PendingCall<?, ?> asking) {
+    MethodSchema schema = asking.route().schema();
+    Origin origin = asking.submission().origin();
+    boolean isStatus = schema.permissions().contains(Permission.READ_CLUSTER);
+    boolean restricts =
+        schema.afterRestore() == RestoreHandling.REPLAY
+            && !schema.permissions().contains(Permission.LOG_IN);
+    return (isStatus || restricts)
+            && !certificates.isRevoked(origin)
+            && grants.apply(origin).allowAnything(origin.principal())
+        ? submitter.withReserve(List.of(origin.principal(), isStatus))
+        : submitter;
+  }
+
   /** Ends a request that has waited for the worker until its deadline. */
   private void dropIfLate(PendingCall<?, ?> asking) {
     if (submitter.nanos() - asking.deadline() >= 0) {
@@ -446,7 +478,7 @@ public final class OperationDispatcher {
       PendingCall<Q, A> asking, Settled settled, int attempts) {
     Operation<Q, A, ?> operation = asking.route().operation();
     ParsedRequest.Change change = operation.read(asking.logged(), settled);
-    return submitter
+    return submitterOf(asking)
         .submit(
             asking.submission(),
             new CommandBody.Request(

@@ -17,6 +17,9 @@ public interface EscrowSealer {
   /** The recipients, by their {@link io.quorumkeep.backup.RecoveryKeyName}. */
   List<String> names();
 
+  /** The recipients, by the fingerprints of their public keys. */
+  List<String> fingerprints();
+
   /**
    * Makes an escrow copy that each of the recipients can open alone. The payload stays open and the
    * caller's.

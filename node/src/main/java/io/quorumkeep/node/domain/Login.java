@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param signer fingerprint of the CA or of the issuer's key; empty for a credential
  * @param rule fingerprint of the issuer's rule that gave the principal, or empty
  * @param ofPeople whether its issuer is marked as one of people
+ * @param certificate that it goes back to; null for none, and before feature level 17
  */
 public record Login(
     String credential,
@@ -25,7 +26,8 @@ public record Login(
     String signer,
     String rule,
     boolean ofPeople,
-    Account account) {
+    Account account,
+    @Nullable CertificateKeys certificate) {
   /** What the names of credentials begin with. */
   public static final String CREDENTIALS = "credentials/";
 
@@ -33,29 +35,47 @@ public record Login(
   public static final String ISSUERS = "issuers/";
 
   public static Login ofCertificate(Instant end) {
-    return new Login("", 0, "", end, "", "", false, Account.NONE);
+    return new Login("", 0, "", end, "", "", false, Account.NONE, null);
   }
 
   /** A JWT of a configured issuer. */
   public static Login ofIssuer(String issuer, Instant end) {
-    return new Login(ISSUERS + issuer, 0, "", end, "", "", false, Account.NONE);
+    return new Login(ISSUERS + issuer, 0, "", end, "", "", false, Account.NONE, null);
   }
 
   public static Login ofCredential(String id, long issuedIn) {
-    return new Login(CREDENTIALS + id, issuedIn, "", null, "", "", false, Account.NONE);
+    return new Login(CREDENTIALS + id, issuedIn, "", null, "", "", false, Account.NONE, null);
   }
 
   /** A token that was got with this login. */
   public Login byToken(String id) {
-    return new Login(credential, issuedIn, id, end, signer, rule, ofPeople, account);
+    return new Login(credential, issuedIn, id, end, signer, rule, ofPeople, account, certificate);
   }
 
   public Login signedBy(String signer, String rule, boolean ofPeople) {
-    return new Login(credential, issuedIn, token, end, signer, rule, ofPeople, account);
+    return new Login(
+        credential, issuedIn, token, end, signer, rule, ofPeople, account, certificate);
   }
 
   public Login with(Account account) {
-    return new Login(credential, issuedIn, token, end, signer, rule, ofPeople, account);
+    return new Login(
+        credential, issuedIn, token, end, signer, rule, ofPeople, account, certificate);
+  }
+
+  public Login withCertificate(@Nullable CertificateKeys keys) {
+    return new Login(credential, issuedIn, token, end, signer, rule, ofPeople, account, keys);
+  }
+
+  /**
+   * A certificate whose end the node has checked, so that only a revocation can end it in the log.
+   */
+  public static Login ofValidCertificate(CertificateKeys keys) {
+    return new Login("", 0, "", null, "", "", false, Account.NONE, keys);
+  }
+
+  /** Whether it is just the certificate of the connection. */
+  public boolean isCertificate() {
+    return credential.isEmpty() && token.isEmpty();
   }
 
   /** Whether it goes back to a JWT. */

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param source address and port of the caller, for the audit record; at most 64 characters
  * @param front the protocol of the request, such as {@code vault}; empty for gRPC
  * @param keyExchange what TLS negotiated for the caller's connection; empty if that is not known
- * @param login how the caller authenticated; in the log mostly null if by a certificate
+ * @param login how the caller authenticated; null for a node itself, and before feature level 17
+ *     mostly for a certificate
  */
 public record Origin(
     Principal principal, String source, String front, String keyExchange, @Nullable Login login) {
@@ -37,7 +38,7 @@ public record Origin(
 
   /** The same without its login, if that is only the certificate of the connection. */
   public Origin withoutCertificate() {
-    return login != null && login.credential().isEmpty() && login.token().isEmpty()
+    return login != null && login.isCertificate()
         ? new Origin(principal, source, front, keyExchange, null)
         : this;
   }

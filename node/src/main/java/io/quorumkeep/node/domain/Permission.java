@@ -126,7 +126,10 @@ public enum Permission {
   SET_ATTRIBUTES(150, Feature.VERSION_ATTRIBUTES),
   REGISTER_MATERIAL(151, Feature.REGISTERED_MATERIAL),
   /** To accept a gap of the production check. */
-  ACCEPT_GAP(160, Feature.PRODUCTION_CHECK);
+  ACCEPT_GAP(160, Feature.PRODUCTION_CHECK),
+  REVOKE_CERTIFICATE(170, Feature.RECORDED_TRUST),
+  /** To retire an unseal key, a recovery key or a CA. */
+  RETIRE_TRUSTED_KEY(171, Feature.RECORDED_TRUST);
 
   /** What the first administrator of a cluster may do, until the feature level rises. */
   public static final List<Permission> OF_THE_FIRST_LEVEL = upTo(Feature.FIRST_LEVEL);

@@ -136,12 +136,14 @@ public enum RejectionReason {
   LAST_MEMBER,
   /** The cluster has as many members as it may. */
   TOO_MANY_MEMBERS,
-  /** The credential or token that the request came with was revoked, or is over. */
+  /** The certificate, credential or token that the request came with was revoked, or is over. */
   LOGIN_ENDED,
   CREDENTIAL_NOT_FOUND,
   CREDENTIAL_ALREADY_EXISTS,
   /** The cluster holds as many credentials as it may. */
   TOO_MANY_CREDENTIALS,
   /** There is no such token, or the request came with none. */
-  TOKEN_NOT_FOUND
+  TOKEN_NOT_FOUND,
+  /** A retirement or revocation would lock out its caller, stop the cluster, or exceed a limit. */
+  RETIREMENT_REFUSED
 }

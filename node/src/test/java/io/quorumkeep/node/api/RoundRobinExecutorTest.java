@@ -2,10 +2,16 @@
 package io.quorumkeep.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.node.domain.Principal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RoundRobinExecutorTest {
@@ -23,5 +29,29 @@ class RoundRobinExecutorTest {
     thread.forEach(Runnable::run);
 
     assertThat(ran).containsExactly("a1", "b1", "c1", "a2", "b2", "a3", "a4");
+  }
+
+  @Test
+  void givenCallerWithEndlessTasks_whenAnotherAsks_thenAThreadIsLeft() {
+    ExecutorService pool = Executors.newFixedThreadPool(2);
+    RoundRobinExecutor executor = new RoundRobinExecutor(pool);
+    CompletableFuture<Boolean> released = new CompletableFuture<>();
+    try {
+      List<CompletableFuture<Boolean>> slow =
+          Stream.generate(
+                  () ->
+                      CompletableFuture.supplyAsync(
+                          released::join, executor.of(new Principal("spiffe://t/a"))))
+              .limit(3)
+              .toList();
+      await().until(() -> ((ThreadPoolExecutor) pool).getCompletedTaskCount() == 2);
+
+      executor.of(new Principal("spiffe://t/b")).execute(() -> released.complete(true));
+
+      await().until(() -> slow.stream().allMatch(CompletableFuture::isDone));
+    } finally {
+      released.complete(false);
+      pool.shutdown();
+    }
   }
 }

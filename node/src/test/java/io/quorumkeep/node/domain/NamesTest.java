@@ -284,7 +284,9 @@ class NamesTest {
             "145 CHANGE_NAMESPACES",
             "150 SET_ATTRIBUTES",
             "151 REGISTER_MATERIAL",
-            "160 ACCEPT_GAP");
+            "160 ACCEPT_GAP",
+            "170 REVOKE_CERTIFICATE",
+            "171 RETIRE_TRUSTED_KEY");
     for (Permission permission : Permission.values()) {
       assertThat(Permission.ofNumber(permission.number())).isEqualTo(permission);
     }

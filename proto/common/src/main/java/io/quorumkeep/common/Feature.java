@@ -192,7 +192,19 @@ public enum Feature {
   /** A list of namespaces can be limited to the declared ones. */
   DECLARED_NAMESPACE_FILTER(16),
   /** The cluster checks its safeguards, and an administrator can accept a gap. */
-  PRODUCTION_CHECK(16);
+  PRODUCTION_CHECK(16),
+  /** The log records trusted and retired keys, and judges the certificate of each request. */
+  RECORDED_TRUST(17),
+  /** A built-in role has all permissions, and gains those of each new level. */
+  ADMINISTRATOR_ROLE(17),
+  /** A drill names the recovery key that it used. */
+  DRILLED_RECOVERY_KEYS(17),
+  /** The creation of a grant can give a reason. */
+  GRANT_REASONS(17),
+  /** Declared operations cannot use up the default budget for callers who declare none. */
+  BUDGET_RESERVE(17),
+  /** A full table of credentials still has room for callers who have issued few. */
+  CREDENTIAL_RESERVE(17);
 
   /** The level of the rules that every build knows. */
   public static final int FIRST_LEVEL = 1;

@@ -22,6 +22,7 @@ import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.OffsiteServiceGrpc;
 import io.quorumkeep.v1.PlanServiceGrpc;
 import io.quorumkeep.v1.RetrievalServiceGrpc;
+import io.quorumkeep.v1.TrustServiceGrpc;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -46,6 +47,7 @@ public final class Routes {
           ErasureServiceGrpc.getServiceDescriptor(),
           EvidenceServiceGrpc.getServiceDescriptor(),
           PlanServiceGrpc.getServiceDescriptor(),
+          TrustServiceGrpc.getServiceDescriptor(),
           OffsiteServiceGrpc.getServiceDescriptor(),
           GovernanceServiceGrpc.getServiceDescriptor(),
           GrantServiceGrpc.getServiceDescriptor(),

@@ -106,7 +106,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
       return refuse(
           call,
           Status.PERMISSION_DENIED,
-          peer.id() + " is not a known member, or has an old certificate");
+          peer.id() + " is not a known member, or has an old or revoked certificate");
     }
     if (PeerService.NAME.equals(service)) {
       return Contexts.interceptCall(
@@ -207,7 +207,7 @@ final class PeerAuthorizer extends ServerTransportFilter implements ServerInterc
         return;
       }
       LOG.warn(
-          "refused {} from {}: it claims to be another node, or has an old certificate",
+          "refused {} from {}: it claims to be another node, or has an old or revoked certificate",
           call.getMethodDescriptor().getFullMethodName(),
           peer.id());
       close(Status.PERMISSION_DENIED);

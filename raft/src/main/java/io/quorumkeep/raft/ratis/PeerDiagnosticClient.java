@@ -28,7 +28,7 @@ public final class PeerDiagnosticClient implements AutoCloseable {
    */
   public PeerDiagnosticClient(PeerTls tls, PeerId self, List<Peer> members) {
     known = new RaftMembership(members);
-    credentials = new PeerCredentials(tls, self, known);
+    credentials = new PeerCredentials(tls, self, known, (principal, path) -> false);
     credentials.requireWelcome();
     SslContext context = credentials.client();
     channel = new GrpcPeerChannel(known, () -> context, null);

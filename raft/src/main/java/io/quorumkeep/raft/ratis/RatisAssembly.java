@@ -106,7 +106,7 @@ record RatisAssembly(
         new PeerStreamServer(new CommitPiggyback(RatisNode.groupId(settings).getUuid()));
     return new RatisAssembly(
         members,
-        new PeerCredentials(settings.tls(), settings.self().id(), members),
+        new PeerCredentials(settings.tls(), settings.self().id(), members, stateMachine::isRevoked),
         new LeaderAppenders(),
         streams,
         new RatisStateMachine(

@@ -176,6 +176,7 @@ public final class RatisNode implements RaftNode {
             parts.configurationDiscovery(),
             new VoteEligibilityCheck(ballot, parts.termDiscovery(), division, channel, otherFirst),
             new PeerAddressUpdater(server, members),
+            () -> credentials.certificates().dropRevoked(this::reconnectNow),
             new PeerConnectionWatchdog(
                 division, channel, parts.appenders(), settings.electionTimeouts()));
     for (Runnable watch : watches) {
@@ -445,6 +446,20 @@ public final class RatisNode implements RaftNode {
         if (!member.id().equals(self)) {
           rpc.getProxies().resetProxy(RaftPeerId.valueOf(member.id().value()));
         }
+      }
+    }
+  }
+
+  /** Unlike a renewal, a revocation must not let the calls in flight go on. */
+  private void reconnectNow() {
+    for (Peer member : members.all()) {
+      try {
+        if (!member.id().equals(self)) {
+          channel.reconnect(member.id());
+          PeerConnectionWatchdog.reconnect(division, RaftPeerId.valueOf(member.id().value()));
+        }
+      } catch (IOException | RuntimeException e) {
+        LOG.warn("cannot replace the connections to {}", member.id(), e);
       }
     }
   }

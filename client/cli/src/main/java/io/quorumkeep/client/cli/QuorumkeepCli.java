@@ -20,6 +20,7 @@ import io.quorumkeep.client.cli.backup.BackupCommands;
 import io.quorumkeep.client.cli.cluster.ClusterCommands;
 import io.quorumkeep.client.cli.cluster.ErasureCommands;
 import io.quorumkeep.client.cli.cluster.OffsiteCommands;
+import io.quorumkeep.client.cli.cluster.TrustCommands;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.command.ErrorPrinter;
@@ -155,6 +156,10 @@ public final class QuorumkeepCli {
                       "cluster",
                       "Shows the status of the cluster and administers it.",
                       ClusterCommands::all),
+                  CliCommand.group(
+                      "trust",
+                      "Revokes certificates, and retires CAs and the keys that people hold.",
+                      TrustCommands::all),
                   CliCommand.group(
                       "access",
                       "Checks past access and simulates grant changes.",

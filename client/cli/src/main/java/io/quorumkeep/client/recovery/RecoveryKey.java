@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
@@ -215,9 +216,26 @@ public final class RecoveryKey {
    * @throws RecoveryException if it is neither
    */
   public static Set<String> recipientsOf(byte[] sealed) {
+    return namesIn(sealed, recipient -> true);
+  }
+
+  /** The names that this key has among the recipients. */
+  public Set<String> namesIn(byte[] sealed) {
+    return namesIn(
+        sealed,
+        recipient -> {
+          byte[] payload = tryToOpen(recipient);
+          Arrays.fill(payload, (byte) 0);
+          return payload.length > 0;
+        });
+  }
+
+  private static Set<String> namesIn(byte[] sealed, Predicate<RecipientInformation> wanted) {
     Set<String> names = new TreeSet<>();
     for (RecipientInformation recipient : parse(sealed).getRecipientInfos()) {
-      if (recipient.getRID() instanceof PKIXRecipientId id && id.getIssuer() != null) {
+      if (recipient.getRID() instanceof PKIXRecipientId id
+          && id.getIssuer() != null
+          && wanted.test(recipient)) {
         try {
           X500Principal issuer = new X500Principal(id.getIssuer().getEncoded());
           names.add(RecoveryKeyName.of(issuer, id.getSerialNumber()));

@@ -36,6 +36,7 @@ import io.quorumkeep.v1.KeyServiceGrpc;
 import io.quorumkeep.v1.OffsiteServiceGrpc;
 import io.quorumkeep.v1.PlanServiceGrpc;
 import io.quorumkeep.v1.RetrievalServiceGrpc;
+import io.quorumkeep.v1.TrustServiceGrpc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -70,6 +71,7 @@ public final class FakeNode implements AutoCloseable {
           CredentialServiceGrpc.getServiceDescriptor(),
           EvidenceServiceGrpc.getServiceDescriptor(),
           PlanServiceGrpc.getServiceDescriptor(),
+          TrustServiceGrpc.getServiceDescriptor(),
           OffsiteServiceGrpc.getServiceDescriptor(),
           ClusterServiceGrpc.getServiceDescriptor(),
           RetrievalServiceGrpc.getServiceDescriptor(),

@@ -53,7 +53,9 @@ final class CustodyEvidence {
     section.incompleteIf(!read);
     section.events(
         "Seals and new root keys",
-        fact -> fact.did("SEAL", "LIFT_SEAL", "ROTATE_ROOT_KEYS", "REPLACE_ROOT_KEY"));
+        fact ->
+            fact.did(
+                "SEAL", "LIFT_SEAL", "ROTATE_ROOT_KEYS", "REPLACE_ROOT_KEY", "RETIRE_TRUSTED_KEY"));
   }
 
   private static Report.Line protection(AuditRecordView said) {

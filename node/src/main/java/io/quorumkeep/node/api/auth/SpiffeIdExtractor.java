@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.api.auth;
 
+import io.quorumkeep.node.domain.CertificateKeys;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Principal;
+import io.quorumkeep.tls.CertificatePath;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -23,6 +25,7 @@ import javax.net.ssl.SSLSession;
  */
 public final class SpiffeIdExtractor {
   private static final int URI_NAME = 6;
+  private static final int MAX_CHAIN = 32;
   private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
 
   private final String prefix;
@@ -61,11 +64,17 @@ public final class SpiffeIdExtractor {
       throw AuthenticationException.proved(
           "certificate " + leaf.getSerialNumber().toString(16), String.valueOf(e.getMessage()));
     }
-    String signer = cas.signerOf(Stream.of(chain).map(X509Certificate.class::cast).toList());
+    if (chain.length > MAX_CHAIN) {
+      throw new AuthenticationException("the chain has more than " + MAX_CHAIN + " certificates");
+    }
+    CertificatePath path =
+        CertificatePath.of(
+            Stream.of(chain).map(X509Certificate.class::cast).toList(), cas.trusted().get());
     return new CallerIdentity(
         principal,
         Login.ofCertificate(leaf.getNotAfter().toInstant())
-            .signedBy(signer, "", /* ofPeople= */ false));
+            .withCertificate(new CertificateKeys(path.fingerprints(), path.issuedAt()))
+            .signedBy(cas.signerOf(path), "", /* ofPeople= */ false));
   }
 
   /**

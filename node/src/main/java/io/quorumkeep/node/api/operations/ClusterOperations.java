@@ -136,7 +136,7 @@ public final class ClusterOperations {
         NodeHealth.newBuilder()
             .setWitnesses(health.witnesses())
             .addAllWitnessProblems(health.witnessProblems())
-            .addAllWarnings(health.warnings());
+            .addAllWarnings(health.warnings().values());
     health
         .certificates()
         .forEach(

@@ -287,6 +287,16 @@ public enum ErrorCatalog {
       "The nodes have empty disks and have not formed a cluster. The request had no effect.",
       "Retry. Operators: /readyz says what the nodes are waiting for. If the disks were lost,"
           + " restore a backup."),
+  RETIRED_KEY_CONFIGURED(
+      Code.UNAVAILABLE,
+      Duration.ofSeconds(1),
+      "The node is configured with a retired recovery key, so it makes no backup or escrow copy.",
+      "Retry on another node. Operators: install the current keys on this one."),
+  RETIREMENT_REFUSED(
+      Code.FAILED_PRECONDITION,
+      "The retirement or revocation would lock out its caller, stop the cluster, or exceed a"
+          + " limit. The message says which.",
+      "Install the replacement first (see [Procedures](../operations/procedures.md))."),
   WITNESS_NOT_HEARD(
       Code.UNAVAILABLE,
       Duration.ofSeconds(1),
@@ -354,8 +364,9 @@ public enum ErrorCatalog {
       "Check the copies with `quorumkeep cluster status`."),
   LOGIN_ENDED(
       Code.UNAUTHENTICATED,
-      "The request's credential or token was revoked or has expired.",
-      "Log in again, or ask for a new credential (see [Credentials](../guides/credentials.md))."),
+      "The request's certificate, credential or token was revoked or has expired.",
+      "Log in again, or ask for a new certificate or credential"
+          + " (see [Credentials](../guides/credentials.md))."),
   CREDENTIAL_NOT_FOUND(
       Code.NOT_FOUND, "No credential has this name.", "Check the name with ListCredentials."),
   CREDENTIAL_ALREADY_EXISTS(

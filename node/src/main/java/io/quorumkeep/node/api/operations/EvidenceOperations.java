@@ -106,6 +106,7 @@ public final class EvidenceOperations {
     }
     var unusedParticipants =
         RequestFieldParser.text("participants", request.getParticipants(), LINE);
+    var unusedKey = RequestFieldParser.text("recovery_key", request.getRecoveryKey(), LINE);
     var unusedFindings = RequestFieldParser.text("findings", request.getFindings(), PARAGRAPH);
     if (!RequestFieldParser.text("damaged_archive_id", request.getDamagedArchiveId(), LINE)
             .isEmpty()

@@ -104,6 +104,7 @@ public final class GrantOperations {
       implements Operation<CreateGrantRequest, CreateGrantResponse, ClusterView> {
     @Override
     public ParsedRequest.Change read(CreateGrantRequest request, Settled settled) {
+      var unused = RequestFieldParser.reason(request.getReason());
       return new ParsedRequest.ChangeGrants(GrantMessages.createOrReplace(request));
     }
 

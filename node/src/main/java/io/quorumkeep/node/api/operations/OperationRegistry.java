@@ -74,6 +74,7 @@ public final class OperationRegistry implements RequestReader {
             PlanOperations.group(),
             ClusterOperations.group(),
             ProductionOperations.group(),
+            TrustOperations.group(),
             SealOperations.group(),
             AuditOperations.group(),
             MemberOperations.group(),

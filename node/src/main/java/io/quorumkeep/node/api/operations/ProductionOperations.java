@@ -87,6 +87,7 @@ public final class ProductionOperations {
     String subject = finding.subject();
     return subject.isEmpty()
         || switch (finding.safeguard()) {
+          case MEMBERS, TRUST, AUDIT_EXPORT, WARNINGS -> true;
           case DUAL_CONTROL ->
               visibility.mayRead(
                   Permission.GET_NAMESPACE_POLICY, ResourcePattern.allKeysOf(subject).text());

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -62,6 +63,11 @@ public final class HttpWitnessClient implements WitnessClient {
   @Override
   public VerifierKey key() {
     return key;
+  }
+
+  @Override
+  public Optional<X509Certificate> certificate() {
+    return client.serverChain().stream().findFirst();
   }
 
   @Override

@@ -4,6 +4,7 @@ package io.quorumkeep.node.audit.witness;
 import io.quorumkeep.audit.SignedNote;
 import io.quorumkeep.audit.SuccessorNotice;
 import io.quorumkeep.audit.VerifierKey;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,11 @@ import java.util.concurrent.CompletableFuture;
 public interface WitnessClient {
   /** The key of its cosignatures. It also has its name. */
   VerifierKey key();
+
+  /** The TLS certificate of its last response, if there was one. */
+  default Optional<X509Certificate> certificate() {
+    return Optional.empty();
+  }
 
   /**
    * The last checkpoint of a cluster that it has published, which may be stale. Empty only if it

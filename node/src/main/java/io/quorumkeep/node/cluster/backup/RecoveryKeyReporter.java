@@ -2,12 +2,11 @@
 package io.quorumkeep.node.cluster.backup;
 
 import io.quorumkeep.common.Feature;
+import io.quorumkeep.node.cluster.trust.LocalKeys;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.offsite.RecoveryKeys;
 import io.quorumkeep.node.runtime.time.PollingLoop;
 import java.time.Duration;
-import java.util.List;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,12 +17,11 @@ public final class RecoveryKeyReporter {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final String node;
-  private final Supplier<List<String>> keys;
+  private final LocalKeys keys;
   private final OffsiteReporter.Dependencies deps;
   private final PollingLoop loop;
 
-  public RecoveryKeyReporter(
-      String node, Supplier<List<String>> keys, OffsiteReporter.Dependencies deps) {
+  public RecoveryKeyReporter(String node, LocalKeys keys, OffsiteReporter.Dependencies deps) {
     this.node = node;
     this.keys = keys;
     this.deps = deps;
@@ -39,8 +37,9 @@ public final class RecoveryKeyReporter {
   }
 
   private void report() {
-    RecoveryKeys.OfMember own = new RecoveryKeys.OfMember(node, keys.get());
+    RecoveryKeys.OfMember own = new RecoveryKeys.OfMember(node, keys.names());
     if (Feature.RECOVERY_KEY_REPORTS.isEnabledAt(deps.state().features().featureLevel())
+        && keys.problem().isEmpty()
         && !deps.state().offsite().recoveryKeys().knows(own)) {
       loop.await(
           deps.commands().submit(new CommandBody.ReportRecoveryKeys(own), TIMEOUT),

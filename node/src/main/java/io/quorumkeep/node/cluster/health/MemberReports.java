@@ -65,6 +65,12 @@ public final class MemberReports {
         : "";
   }
 
+  /** Whether a member has said so in the last seconds. */
+  public boolean isReady(PeerId member) {
+    Received report = ready.get(member);
+    return report != null && !hasExpired(report);
+  }
+
   /** Zero without a recent report. */
   public Duration batchIntervalOf(@Nullable PeerId member) {
     Received report = member == null ? null : ready.get(member);

@@ -5,6 +5,7 @@ import io.quorumkeep.node.crypto.CryptoException;
 import io.quorumkeep.node.crypto.EscrowSealer;
 import io.quorumkeep.node.crypto.MalformedEscrowException;
 import io.quorumkeep.node.crypto.SecretBytes;
+import io.quorumkeep.tls.Fingerprint;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -32,6 +33,7 @@ import org.bouncycastle.operator.OutputAEADEncryptor;
  */
 public final class CmsEscrowSealer implements EscrowSealer {
   private final List<RecoveryRecipient> recipients;
+  private final List<String> fingerprints;
 
   /** Made for the first escrow copy: it takes a fifth of a second, and most nodes seal none. */
   private static final class Library {
@@ -45,6 +47,12 @@ public final class CmsEscrowSealer implements EscrowSealer {
    */
   public CmsEscrowSealer(List<X509Certificate> certificates) {
     this.recipients = certificates.stream().map(RecoveryRecipient::of).toList();
+    this.fingerprints = certificates.stream().map(Fingerprint::of).toList();
+  }
+
+  @Override
+  public List<String> fingerprints() {
+    return fingerprints;
   }
 
   @Override

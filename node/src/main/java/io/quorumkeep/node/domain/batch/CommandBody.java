@@ -16,6 +16,7 @@ import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
 import io.quorumkeep.node.domain.offsite.RecoveryKeys;
 import io.quorumkeep.node.domain.policy.FieldsMet;
+import io.quorumkeep.node.domain.trust.MemberTrust;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -296,6 +297,14 @@ public sealed interface CommandBody {
     }
   }
 
+  /** A member says which keys it trusts. */
+  record ReportTrust(MemberTrust report) implements CommandBody {
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.reportTrust(this);
+    }
+  }
+
   /** A step of an erasure. Asked by nodes only. */
   record Erase(ErasureCommand command) implements CommandBody {
     @Override
@@ -358,6 +367,8 @@ public sealed interface CommandBody {
     R recordFault(RecordFault fault);
 
     R recordRootKeyChange(RecordRootKeyChange change);
+
+    R reportTrust(ReportTrust report);
 
     R reportRecoveryKeys(ReportRecoveryKeys report);
 

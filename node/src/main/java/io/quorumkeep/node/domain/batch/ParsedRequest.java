@@ -16,6 +16,7 @@ import io.quorumkeep.node.domain.key.VersionAttribute;
 import io.quorumkeep.node.domain.offsite.OffsiteCommand;
 import io.quorumkeep.node.domain.policy.PolicyCommand;
 import io.quorumkeep.node.domain.policy.RoleCommand;
+import io.quorumkeep.node.domain.trust.TrustCommand;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -178,6 +179,14 @@ public record ParsedRequest(Subject subject, Change change) {
     }
   }
 
+  /** {@code running} are the members that the receiving node has just heard from, and itself. */
+  public record ChangeTrust(TrustCommand command, List<String> running) implements Change {
+    @Override
+    public <R> R match(Cases<R> cases) {
+      return cases.changeTrust(this);
+    }
+  }
+
   public record ChangeOffsite(OffsiteCommand command) implements Change {
     @Override
     public <R> R match(Cases<R> cases) {
@@ -294,6 +303,8 @@ public record ParsedRequest(Subject subject, Change change) {
     R changeRole(ChangeRole change);
 
     R govern(Govern change);
+
+    R changeTrust(ChangeTrust change);
 
     R changeOffsite(ChangeOffsite change);
 

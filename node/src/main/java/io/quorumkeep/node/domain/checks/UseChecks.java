@@ -230,7 +230,12 @@ public record UseChecks(State state, OffsiteRule offsite, Instant now) {
     UsageBudget budget = key.attributes().budget();
     boolean ignoresBytes =
         budget.bytes() == 0 && Feature.SATURATING_BYTE_COUNTS.isEnabledAt(state.featureLevel());
-    return budget.check(usage, use.operations(), ignoresBytes ? 0 : use.bytes());
+    boolean declares = use.kind().releases() && use.operations() > 1;
+    long reserve =
+        !declares && Feature.BUDGET_RESERVE.isEnabledAt(state.featureLevel())
+            ? UsageBudget.RESERVE
+            : 0;
+    return budget.check(usage, use.operations(), ignoresBytes ? 0 : use.bytes(), reserve);
   }
 
   private @Nullable Rejection importRejection(CommandBody.Use use, Key wrapping) {

@@ -13,13 +13,18 @@ public final class CredentialRules {
   /** Credentials in a cluster. */
   public static final int MAX_CREDENTIALS = 10_000;
 
+  /** Further places, for callers who have issued fewer than {@link #SHARE}. */
+  public static final int RESERVE = 2_000;
+
+  public static final int SHARE = 100;
+
   private CredentialRules() {}
 
   /**
    * What a command is decided by.
    *
    * @param credential the one that it names, or null
-   * @param count how many there are
+   * @param count how many there are, less the reserve if the caller may use that
    * @param keyVersion the current version of {@link CredentialKey}
    * @param sequence of the audit record
    * @param now log time

@@ -2,8 +2,10 @@
 package io.quorumkeep.node.domain.credential;
 
 import io.quorumkeep.node.domain.Login;
+import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.Rejection;
 import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.trust.Retirements;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -13,11 +15,19 @@ public interface LoginLookup {
   /** Why a request is refused whose login does not hold. */
   Rejection ENDED =
       new Rejection(
-          RejectionReason.LOGIN_ENDED, "the credential or token was revoked, or has expired");
+          RejectionReason.LOGIN_ENDED,
+          "the certificate, credential or token was revoked, or has expired");
 
   @Nullable Credential credential(String id);
 
   @Nullable LoginToken token(String id);
+
+  /** Whether a request comes with a login that no longer holds. */
+  default boolean hasEnded(Origin origin, Retirements retired, Instant now) {
+    Login login = origin.login();
+    return retired.revokes(origin)
+        || (login != null && !(login.isCertificate() && login.end() == null) && !holds(login, now));
+  }
 
   /** Whether a login that was proved holds at a log time. */
   default boolean holds(Login login, Instant now) {

@@ -18,6 +18,9 @@ public record UsageBudget(long operations, long bytes) {
    */
   public static final long MAX_OPERATIONS = 1L << 31;
 
+  /** Half of that margin, for operations that are counted one by one. */
+  public static final long RESERVE = MAX_OPERATIONS / 2;
+
   /** As much as is safe. */
   public static final UsageBudget SAFE = new UsageBudget(0, 0);
 
@@ -34,7 +37,12 @@ public record UsageBudget(long operations, long bytes) {
    * @param used how it was used so far
    */
   public @Nullable Rejection check(Usage used, long moreOperations, long moreBytes) {
-    long limit = operations == 0 ? MAX_OPERATIONS : operations;
+    return check(used, moreOperations, moreBytes, 0);
+  }
+
+  /** The same with a reserve, which a budget that somebody has set does not get. */
+  public @Nullable Rejection check(Usage used, long moreOperations, long moreBytes, long reserve) {
+    long limit = operations == 0 ? MAX_OPERATIONS + reserve : operations;
     if (moreOperations > limit - used.operations()) {
       return exhausted("operations", used.operations(), limit);
     }

@@ -3,6 +3,7 @@ package io.quorumkeep.node.domain.policy;
 
 import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Permission;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,6 +12,8 @@ import java.util.stream.Stream;
  * a new feature level: two builds would otherwise create different grants.
  */
 public final class BuiltInRoles {
+  public static final String ADMINISTRATOR = "administrator";
+
   /** Marks a built-in role that is stored. No request can name such a manager. */
   static final String MANAGER = "(built in)";
 
@@ -167,10 +170,25 @@ public final class BuiltInRoles {
 
   /** What raising the feature level stores. A custom role keeps its name. */
   public static List<Role> toStore(RoleSet roles, int from, int to) {
-    return Feature.STORED_BUILT_IN_ROLES.isEnabledAt(from)
-            || !Feature.STORED_BUILT_IN_ROLES.isEnabledAt(to)
-        ? List.of()
-        : STORED.stream().filter(role -> has(role.id()) || roles.find(role.id()) == null).toList();
+    List<Role> added = new ArrayList<>();
+    if (!Feature.STORED_BUILT_IN_ROLES.isEnabledAt(from)
+        && Feature.STORED_BUILT_IN_ROLES.isEnabledAt(to)) {
+      added.addAll(STORED);
+    }
+    if (Feature.ADMINISTRATOR_ROLE.isEnabledAt(to)) {
+      added.add(
+          stored(
+              ADMINISTRATOR,
+              "Has every permission, also those of later releases.",
+              Permission.upTo(to)));
+    }
+    return added.stream()
+        .filter(
+            role -> {
+              Role before = roles.find(role.id());
+              return before == null || before.isBuiltIn();
+            })
+        .toList();
   }
 
   private static List<Permission> permissionsOf(String id) {

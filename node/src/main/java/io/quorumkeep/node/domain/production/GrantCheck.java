@@ -4,6 +4,7 @@ package io.quorumkeep.node.domain.production;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.key.KeyUseKind;
+import io.quorumkeep.node.domain.policy.BuiltInRoles;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.KnownCallers;
@@ -20,6 +21,8 @@ import java.util.function.Predicate;
  * @param grants those that have not expired
  */
 record GrantCheck(List<Grant> grants, KnownCallers callers, Predicate<KeyName> exists) {
+  private static final int MAX_ADMINISTRATORS = 3;
+
   /** Whether two different people can approve, as far as the grants show that. */
   boolean hasTwoApprovers() {
     List<PrincipalPattern> approvers =
@@ -29,14 +32,37 @@ record GrantCheck(List<Grant> grants, KnownCallers callers, Predicate<KeyName> e
                     allowsEverywhere(grant)
                         && grant.permissions().contains(Permission.APPROVE_PROPOSAL))
             .map(Grant::principal)
-            .filter(principal -> callers.whyNobodyMatches(principal).isEmpty())
+            .filter(
+                principal ->
+                    callers.whyNobodyMatches(principal).isEmpty() && !isDeniedApprovals(principal))
             .distinct()
             .toList();
     return approvers.size() > 1
         || approvers.stream().anyMatch(each -> each.isGroup() || each.isPrefix());
   }
 
+  private boolean isDeniedApprovals(PrincipalPattern approver) {
+    return grants.stream()
+        .anyMatch(
+            grant ->
+                grant.effect() == GrantEffect.DENY
+                    && grant.resource().equals(ResourcePattern.EVERYTHING)
+                    && grant.permissions().contains(Permission.APPROVE_PROPOSAL)
+                    && (grant.principal().equals(approver)
+                        || (grant.principal().isPrefix()
+                            && approver
+                                .text()
+                                .startsWith(grant.principal().text().replace("*", "")))));
+  }
+
   List<Finding> wide() {
+    boolean areFew =
+        grants.stream()
+                .filter(each -> isAdministrator(each) || each.id().equals(Grant.BOOTSTRAP_ADMIN))
+                .map(Grant::principal)
+                .distinct()
+                .count()
+            <= MAX_ADMINISTRATORS;
     List<Finding> gaps = new ArrayList<>();
     for (Grant grant : grants) {
       boolean usesKeys =
@@ -49,7 +75,10 @@ record GrantCheck(List<Grant> grants, KnownCallers callers, Predicate<KeyName> e
         gaps.add(
             Finding.gap(
                 Safeguard.WIDE_GRANTS, grant.id(), "anyone in " + who + " can create grants"));
-      } else if (allowsEverywhere(grant) && usesKeys && !grant.id().equals(Grant.BOOTSTRAP_ADMIN)) {
+      } else if (allowsEverywhere(grant)
+          && usesKeys
+          && !grant.id().equals(Grant.BOOTSTRAP_ADMIN)
+          && !(areFew && isAdministrator(grant))) {
         gaps.add(Finding.gap(Safeguard.WIDE_GRANTS, grant.id(), who + " can use every key"));
       }
     }
@@ -65,6 +94,14 @@ record GrantCheck(List<Grant> grants, KnownCallers callers, Predicate<KeyName> e
       }
     }
     return gaps;
+  }
+
+  /** A group does not count, because the cluster does not know its size. */
+  private static boolean isAdministrator(Grant grant) {
+    return allowsEverywhere(grant)
+        && grant.role().equals(BuiltInRoles.ADMINISTRATOR)
+        && !grant.principal().isGroup()
+        && !grant.principal().isPrefix();
   }
 
   private static boolean allowsEverywhere(Grant grant) {

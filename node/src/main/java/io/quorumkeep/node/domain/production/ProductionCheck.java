@@ -1,12 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.domain.production;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.trust.Retirement;
+import io.quorumkeep.node.domain.trust.TrustKind;
+import io.quorumkeep.node.domain.trust.TrustRules;
+import io.quorumkeep.node.domain.trust.TrustedKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers whether a cluster may hold real keys. */
@@ -14,6 +22,7 @@ public final class ProductionCheck {
   private static final int MIN_VOTERS = 3;
   private static final Duration MAX_BACKUP_AGE = Duration.ofDays(2);
   private static final Duration MAX_DRILL_AGE = Duration.ofDays(90);
+  private static final Duration MAX_EXPORT_DELAY = Duration.ofMinutes(1);
   private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(21);
   private static final Duration MAX_OFFSITE_SILENCE = OffsiteState.HEARTBEAT.multipliedBy(6);
 
@@ -58,6 +67,7 @@ public final class ProductionCheck {
     return switch (safeguard) {
       case VOTERS ->
           one(safeguard, voters >= MIN_VOTERS, voters + (voters == 1 ? " voter" : " voters"));
+      case MEMBERS -> gapsOr(safeguard, eachOf(safeguard, facts.unreadyMembers()), "all are ready");
       case ZONES -> zones();
       case ROOT_KEY ->
           one(
@@ -78,21 +88,21 @@ public final class ProductionCheck {
               setup.hasDevelopmentRecoveryKey()
                   ? "a development key is configured"
                   : setup.recoveryKeys() + " configured");
+      case TRUST ->
+          Feature.RECORDED_TRUST.isEnabledAt(facts.features().featureLevel())
+              ? gapsOr(safeguard, new TrustCheck(facts.trust()).findings(), "the members agree")
+              : List.of(Finding.unknown(safeguard, "finalize the upgrade to compare the members"));
       case OFFSITE -> offsite();
       case BACKUP -> recent(safeguard, facts.offsite().lastBackupAt(), MAX_BACKUP_AGE);
-      case DRILL -> recent(safeguard, facts.offsite().lastDrillAt(), MAX_DRILL_AGE);
-      case AUDIT_EXPORT ->
-          one(
-              safeguard,
-              setup.publishesToKafka(),
-              setup.publishesToKafka() ? "to Kafka" : "to a local file");
+      case DRILL -> drill();
+      case AUDIT_EXPORT -> auditExport();
       case WITNESSES -> witnesses();
       case DUAL_CONTROL -> dualControl();
       case WIDE_GRANTS -> gapsOr(safeguard, grants.wide(), "none");
       case UNMATCHED_GRANTS -> gapsOr(safeguard, grants.unmatched(), "none");
       case EXPIRY -> expiry();
       case UPGRADE -> upgrade();
-      case WARNINGS -> problemsOr(safeguard, facts.warnings(), "none");
+      case WARNINGS -> gapsOr(safeguard, eachOf(safeguard, facts.warnings()), "none");
       case HOSTS, CUSTODY ->
           List.of(Finding.unknown(safeguard, "check by hand: " + safeguard.requirement()));
     };
@@ -138,6 +148,58 @@ public final class ProductionCheck {
         : one(safeguard, !now.isAfter(last.plus(maxAge)), "the last was at " + last);
   }
 
+  private List<Finding> drill() {
+    List<ProductionFacts.Drill> drills = facts.drills();
+    if (!drills.isEmpty() && !drills.get(drills.size() - 1).hasPassed()) {
+      return one(Safeguard.DRILL, false, "the last one failed");
+    }
+    TrustRules trust = facts.trust();
+    boolean hadOtherKey =
+        Stream.concat(
+                trust.retired().all().stream().map(Retirement::kind),
+                trust.keys().unused().stream().map(TrustedKey::kind))
+            .anyMatch(TrustKind.RECOVERY_KEY::equals);
+    List<String> current = facts.offsite().recoveryKeys().ofAllMembers();
+    Instant last = null;
+    for (ProductionFacts.Drill each : drills) {
+      if (each.hasPassed()
+          && (each.recoveryKey().isEmpty() ? !hadOtherKey : current.contains(each.recoveryKey()))) {
+        last = each.at();
+      }
+    }
+    return last == null && !drills.isEmpty()
+        ? one(Safeguard.DRILL, false, "none is known to have used a current recovery key")
+        : recent(Safeguard.DRILL, last, MAX_DRILL_AGE);
+  }
+
+  private List<Finding> auditExport() {
+    List<Finding> gaps = new ArrayList<>();
+    if (!setup.publishesToKafka()) {
+      gaps.add(Finding.gap(Safeguard.AUDIT_EXPORT, "", "to a local file"));
+    }
+    Instant since = facts.unpublishedSince();
+    if (since != null && now.isAfter(since.plus(MAX_EXPORT_DELAY))) {
+      gaps.add(
+          Finding.gap(
+              Safeguard.AUDIT_EXPORT, "backlog", "records have been waiting since " + since));
+    }
+    return gapsOr(Safeguard.AUDIT_EXPORT, gaps, "to Kafka");
+  }
+
+  /** Tools renew a short-lived certificate well before the last fifth of its life. */
+  public static boolean isRenewalOverdue(Instant issued, Instant end, Instant now) {
+    long left = end.getEpochSecond() - now.getEpochSecond();
+    return left < CERTIFICATE_NOTICE.toSeconds()
+        && 5 * left < end.getEpochSecond() - issued.getEpochSecond();
+  }
+
+  /** Each has an ID of its own, so that accepting one hides no other. */
+  private static List<Finding> eachOf(Safeguard safeguard, SortedMap<String, String> problems) {
+    return problems.entrySet().stream()
+        .map(each -> Finding.gap(safeguard, each.getKey(), each.getValue()))
+        .toList();
+  }
+
   private List<Finding> witnesses() {
     return facts.witnesses() == 0
         ? one(Safeguard.WITNESSES, false, "none is configured")
@@ -160,15 +222,14 @@ public final class ProductionCheck {
 
   private List<Finding> expiry() {
     List<Finding> found = new ArrayList<>();
-    facts
-        .certificates()
-        .forEach(
-            (use, end) -> {
-              if (end.isBefore(now.plus(CERTIFICATE_NOTICE))) {
-                found.add(
-                    Finding.gap(Safeguard.EXPIRY, use, "the certificate is valid until " + end));
-              }
-            });
+    SortedMap<String, Instant> certificates = new TreeMap<>(facts.certificates());
+    certificates.putAll(facts.overdueCertificates());
+    certificates.forEach(
+        (use, end) -> {
+          if (end.isBefore(now.plus(CERTIFICATE_NOTICE))) {
+            found.add(Finding.gap(Safeguard.EXPIRY, use, "the certificate is valid until " + end));
+          }
+        });
     ProductionFacts.Expiring versions = facts.expiringVersions();
     versions
         .endings()
@@ -181,7 +242,7 @@ public final class ProductionCheck {
               Safeguard.EXPIRY,
               "too many versions to read at once; see quorumkeep_expiring_versions"));
     }
-    return gapsOr(Safeguard.EXPIRY, found, "nothing on the nodes expires soon");
+    return gapsOr(Safeguard.EXPIRY, found, "nothing that the nodes have seen expires soon");
   }
 
   private List<Finding> upgrade() {

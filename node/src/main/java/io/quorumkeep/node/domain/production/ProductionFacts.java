@@ -6,10 +6,12 @@ import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.member.SitePlacement;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.policy.Grant;
+import io.quorumkeep.node.domain.trust.TrustRules;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /** What the production check reads: the replicated state, and what one node knows of itself. */
 public interface ProductionFacts {
@@ -25,8 +27,25 @@ public interface ProductionFacts {
 
   List<String> witnessProblems();
 
-  /** The other warnings of the node's readiness checks. */
-  List<String> warnings();
+  /** The other warnings of the node's readiness checks, by the name of the check. */
+  SortedMap<String, String> warnings();
+
+  /** Why members do not serve, by their names. */
+  SortedMap<String, String> unreadyMembers();
+
+  /** When the certificates of witnesses and recent callers end whose renewal is overdue. */
+  SortedMap<String, Instant> overdueCertificates();
+
+  /** The time of the oldest audit record that is not published; null if there is none. */
+  @Nullable Instant unpublishedSince();
+
+  TrustRules trust();
+
+  /** The oldest first. */
+  List<Drill> drills();
+
+  /** A recorded drill. Its recovery key is empty if the record names none. */
+  record Drill(Instant at, boolean hasPassed, String recoveryKey) {}
 
   SitePlacement placement();
 

@@ -14,6 +14,10 @@ public enum Safeguard {
       "At least three voters.",
       "One failed node stops the cluster, and a damaged one cannot heal.",
       "Run `quorumkeep cluster member add NODE`. Helm: `replicas=3`."),
+  MEMBERS(
+      "Every member is ready and unsealed.",
+      "The next failure can stop the cluster, or seal it.",
+      "Start the node, and do what `quorumkeep doctor` says there; or remove it."),
   ZONES(
       "No zone has half of the voters.",
       "An outage of one zone can stop the cluster.",
@@ -30,6 +34,10 @@ public enum Safeguard {
       "A recovery key exists that the cluster does not hold.",
       "No backup can be made, or whoever has a node's files can open the backups.",
       "Run `quorumkeep ceremony`, and set `archive.recipients`. Helm: `recoveryCertificates`."),
+  TRUST(
+      "All members trust the same keys and CAs, and the former ones are retired.",
+      "Former holders can unseal a node or open its backups, or a former CA can issue identities.",
+      "Install the current files on each node, and run `quorumkeep trust retire` for the former."),
   OFFSITE(
       "Every key version is off-site before its first use.",
       "Losing all disks loses the newest keys, and the data that they protect.",
@@ -39,13 +47,14 @@ public enum Safeguard {
       "A restore is slow or impossible.",
       "Run `quorumkeep backup follow --to URL`. Helm: `backup.follow.target`."),
   DRILL(
-      "A restore drill passed in the last 90 days.",
+      "The last restore drill passed, within 90 days and with a current recovery key.",
       "Nobody knows whether the backups and the shares work.",
       "Run `quorumkeep backup drill`."),
   AUDIT_EXPORT(
       "The audit trail is published to Kafka.",
       "The trail is lost with the nodes, and a restore cannot replay revocations.",
-      "Set `audit.kafka`. If you ship the audit file instead, accept this gap."),
+      "Set `audit.kafka`, and check that Kafka works."
+          + " If you ship the audit file instead, accept this gap."),
   WITNESSES(
       "A witness cosigns the checkpoints.",
       "A rollback of all disks goes unnoticed, and undoes revocations.",
@@ -56,7 +65,7 @@ public enum Safeguard {
       "Run `quorumkeep grant create NAME --principal ID --role approver --resource '*'`, and set no"
           + " approvals to 0."),
   WIDE_GRANTS(
-      "Only the bootstrap administrator can use all keys, and no wildcard can create grants.",
+      "At most three administrators can use all keys, and no wildcard can create grants.",
       "One stolen identity exposes every key.",
       "Run `quorumkeep grant create NAME --replace` with a narrower resource or principal."),
   UNMATCHED_GRANTS(

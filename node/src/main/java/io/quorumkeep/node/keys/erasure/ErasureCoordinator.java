@@ -182,7 +182,7 @@ public final class ErasureCoordinator {
   /** Whether there is a cluster that is not sealed, and no other one's secrets are in the way. */
   private boolean mayHaveSecrets() {
     String clusterId = deps.facts().get().clusterId();
-    if (clusterId.isEmpty() || isLocked()) {
+    if (clusterId.isEmpty() || isLocked() || !deps.isTrusted().getAsBoolean()) {
       return false;
     }
     String conflict = deps.vault().conflictWith(clusterId);
@@ -334,6 +334,8 @@ public final class ErasureCoordinator {
     }
     if (new StateReader(deps.store()).offsite().recoveryKeys().needsNewEpoch()) {
       begin("a recovery key was removed", /* scheduled= */ false);
+    } else if (new StateReader(deps.store()).trustedKeys().exposedEpoch() >= state.epoch()) {
+      begin("a trusted key was retired", /* scheduled= */ false);
     } else if (identity.scheduled() && ErasureDecider.isDue(state, deps.time().now())) {
       begin("scheduled", /* scheduled= */ true);
     }

@@ -10,6 +10,7 @@ import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.commit.AdmissionControl;
 import io.quorumkeep.node.state.commit.InternalCommands;
 import io.quorumkeep.node.state.store.KeyValueStore;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
  * @param epochs as of the last entry applied
  * @param load how many requests of callers this node has in progress
  * @param admission whether this node may erase now
+ * @param isTrusted false while this node would store a secret for a retired key
  */
 public record ErasureDependencies(
     Scheduler scheduler,
@@ -33,4 +35,5 @@ public record ErasureDependencies(
     Supplier<ClusterFacts> facts,
     Supplier<ErasureState> epochs,
     IntSupplier load,
-    AdmissionControl admission) {}
+    AdmissionControl admission,
+    BooleanSupplier isTrusted) {}

@@ -34,6 +34,10 @@ public final class EpochFile implements EpochStore {
   private final Path path;
   private final EpochSlotStorage disk;
   private final Seal seal;
+
+  /** Of what is on the disk. The seal is ahead of that until a write has succeeded. */
+  private volatile List<String> openers = List.of();
+
   private final SealMarkerFile lock;
   private @Nullable EpochFileSlot latest;
 
@@ -112,6 +116,7 @@ public final class EpochFile implements EpochStore {
     }
     try (SecretBytes plaintext = seal.unseal(latest.sealed(), associatedData(latest.clusterId()))) {
       plaintext.lend(bytes -> decode(bytes, secrets));
+      openers = seal.openers();
       if (seal.isOutdated()) {
         overwrite(latest.clusterId(), secrets, /* without= */ -1);
       }
@@ -154,7 +159,7 @@ public final class EpochFile implements EpochStore {
 
   @Override
   public List<String> rootKeyProviders() {
-    return seal.openers();
+    return openers;
   }
 
   @Override
@@ -179,6 +184,7 @@ public final class EpochFile implements EpochStore {
       // Even if the rest fails: the next writing must not begin with the slot that is whole now.
       latest = next;
       disk.write(1 - first, bytes);
+      openers = seal.openers();
     } catch (IOException e) {
       throw new EpochFileException("cannot overwrite the epoch file " + path, e);
     }

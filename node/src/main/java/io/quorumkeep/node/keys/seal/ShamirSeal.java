@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ public final class ShamirSeal implements Seal {
   private final UnsealKey.Tools tools;
   private final SortedMap<Integer, OffHeapSecret> entered = new TreeMap<>();
   private volatile UnsealKey key;
+  private volatile Predicate<String> isRetired = fingerprint -> false;
   private @Nullable OffHeapSecret seed;
 
   /**
@@ -40,6 +42,24 @@ public final class ShamirSeal implements Seal {
 
   public UnsealKey key() {
     return key;
+  }
+
+  /** From now on, nothing is sealed for a key whose fingerprint passes this test. */
+  public void refuse(Predicate<String> retired) {
+    isRetired = retired;
+  }
+
+  /** Throws {@link UnsealException} if the key is retired. */
+  public void requireTrusted() {
+    var unused = unlessRetired(key);
+  }
+
+  private UnsealKey unlessRetired(UnsealKey wanted) {
+    if (isRetired.test(wanted.fingerprint())) {
+      throw new UnsealException(
+          "the unseal key " + wanted.name() + " is retired; install the current one");
+    }
+    return wanted;
   }
 
   /** The numbers of the shares that were entered and are not forgotten. */
@@ -118,7 +138,7 @@ public final class ShamirSeal implements Seal {
 
   @Override
   public synchronized void rotate() {
-    UnsealKey next = source.get();
+    UnsealKey next = unlessRetired(source.get());
     if (!next.equals(key)) {
       forget();
       key = next;
@@ -143,7 +163,7 @@ public final class ShamirSeal implements Seal {
 
   @Override
   public byte[] seal(SecretBytes plaintext, byte[] associatedData) {
-    return tools.box().seal(key.publicKey(), plaintext, associatedData);
+    return tools.box().seal(unlessRetired(key).publicKey(), plaintext, associatedData);
   }
 
   @Override

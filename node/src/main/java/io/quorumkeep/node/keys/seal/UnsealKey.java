@@ -7,6 +7,7 @@ import io.quorumkeep.node.crypto.OffHeapSecret;
 import io.quorumkeep.node.crypto.SealedBox;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SecretSharing;
+import io.quorumkeep.tls.Fingerprint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -119,6 +120,16 @@ public record UnsealKey(int threshold, int shares, byte[] publicKey) {
   /** Stands in each share, so that shares of different keys are not mixed up. */
   byte[] id() {
     return Arrays.copyOf(Hashing.sha256(publicKey), ID_BYTES);
+  }
+
+  /** It begins with the {@link #name}. */
+  public String fingerprint() {
+    return Fingerprint.of(publicKey);
+  }
+
+  /** Among the providers of a root key. */
+  public static String providerName(String fingerprint) {
+    return "unseal key " + fingerprint.substring(0, 2 * ID_BYTES);
   }
 
   /** The id for people. */

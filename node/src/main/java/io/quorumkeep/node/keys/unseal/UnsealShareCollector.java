@@ -159,6 +159,15 @@ public final class UnsealShareCollector {
       Arrays.fill(text, (byte) 0);
       return new Entered(0, 0);
     }
+    // The last survivor of a cluster may have no other way to its keys.
+    if (!others.get().isEmpty()) {
+      try {
+        known.shares().requireTrusted();
+      } catch (UnsealException e) {
+        Arrays.fill(text, (byte) 0);
+        throw e;
+      }
+    }
     int number = known.shares().enter(text);
     LOG.info("share {} of unseal key {} was entered", number, known.shares().key().name());
     long seal = known.shares().isComplete() ? known.vault().lock().seal() : 0;

@@ -20,12 +20,14 @@ import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.runtime.time.SystemTime;
 import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
+import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +87,15 @@ final class BackupArchiveRestore {
       throws IOException {
     // Closing cannot be undone, so first refuse what can be refused without a replay.
     ArchiveSegment head = archive.requireHead();
-    BackupArchiveReplay replay = replay(archive, head, unseal);
+    List<byte[]> sealedKeys = new CopyOnWriteArrayList<>();
+    BackupArchiveReplay replay =
+        replay(
+            archive,
+            head,
+            keys -> {
+              sealedKeys.add(keys.clone());
+              return unseal.apply(keys);
+            });
     ArchiveCatalog.Base base = replay.baseFor(until, baseName);
     RestoreCommand.requireFit(base.description(), config);
     replay.checkKeys(base);
@@ -95,6 +105,9 @@ final class BackupArchiveRestore {
       String successor = config.cluster().fullName();
       if (!noFence && !head.isClosingMarker()) {
         replay.checkFiles(base, until);
+        if (sealedKeys.stream().anyMatch(cluster::hasOtherRecoveryKeyThan)) {
+          requireTrustedKeys(replay(archive, head, unseal), base, cluster);
+        }
       }
       ArchiveSegment last = noFence ? head : close(archive, successor);
       boolean repeats = cluster.wasInterrupted() && last.successor().equals(successor);
@@ -108,6 +121,22 @@ final class BackupArchiveRestore {
                 + " its own archive instead. Restore only one node: the others join it.");
       }
       restore(config, replay(archive, last, unseal), cluster, hadSuccessor);
+    }
+  }
+
+  /** Only the state knows what is retired, so this takes a replay of its own. */
+  private void requireTrustedKeys(
+      BackupArchiveReplay replay, ArchiveCatalog.Base base, SuccessorDataDirectory cluster)
+      throws IOException {
+    options.say("The configuration has another recovery key; checking that it is not retired.");
+    try (EpochSecrets secrets = new EpochSecrets();
+        ScratchStores scratch = new ScratchStores(cluster.data());
+        PointInTimeRestore trial = new PointInTimeRestore(replay, scratch::open, options::say);
+        KeyValueStore store = scratch.open()) {
+      var unused = trial.restore(base, until, store, secrets);
+      cluster.requireTrustedKeys(
+          new StateReader(trial.latest().map(PointInTimeRestore.LaterState::rows).orElse(store))
+              .retirements());
     }
   }
 

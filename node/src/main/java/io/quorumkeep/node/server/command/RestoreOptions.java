@@ -204,13 +204,15 @@ final class RestoreOptions {
             details,
             new SystemTime().now(),
             hold || source.isIncomplete() || search.isWitnessSilent());
+    RestoreEntry.Result plan =
+        SuccessorClusterState.plan(
+            cluster.store(), ReplicaSettings.rulesOfThisBuild(), cause, lost);
+    // A recovery needs the configured unseal key to open the old disk, even if it is retired.
+    if (!source.operation().startsWith("RECOVER")) {
+      cluster.requireTrustedKeys(plan.retired());
+    }
     if (secrets == null) {
-      new DataLossReport(
-              lost,
-              SuccessorClusterState.plan(
-                  cluster.store(), ReplicaSettings.rulesOfThisBuild(), cause, lost),
-              this::say)
-          .print();
+      new DataLossReport(lost, plan, this::say).print();
       return;
     }
     SuccessorClusterState.Begun begun = cluster.begin(cause, lost, secrets);

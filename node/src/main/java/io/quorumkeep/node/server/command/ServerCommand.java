@@ -6,7 +6,10 @@ import io.quorumkeep.node.cluster.kubernetes.KubernetesApi;
 import io.quorumkeep.node.runtime.config.ConfigException;
 import io.quorumkeep.node.runtime.config.ConfigReader;
 import io.quorumkeep.node.runtime.config.NodeConfig;
+import io.quorumkeep.node.server.observability.SystemdNotifier;
+import io.quorumkeep.node.server.setup.DataDirectoryId;
 import io.quorumkeep.raft.HaltPolicy;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -24,10 +27,14 @@ import picocli.CommandLine.Spec;
     exitCodeList = {
       "0:stopped on request",
       "1:the configuration or something it refers to is invalid; nothing was started",
-      "70:the node halted because it could no longer be a consistent replica"
+      "70:the node halted because it could no longer be a consistent replica",
+      "78:under systemd, in place of 1 if a restart cannot help"
     })
 public final class ServerCommand implements Callable<Integer> {
   private static final int WRONG = 1;
+  private static final int PERMANENT = 78;
+
+  private volatile SystemdNotifier.Source state = isStopping -> null;
 
   @Option(
       names = "--config",
@@ -48,15 +55,26 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    int permanent =
+        SystemdNotifier.start(System.getenv(), isStopping -> state.state(isStopping))
+            ? PERMANENT
+            : WRONG;
     NodeConfig read;
     try {
       read = ConfigReader.read(config, System.getenv());
     } catch (ConfigException e) {
       spec.commandLine().getErr().println(e.getMessage());
-      return WRONG;
+      return e.problemsOtherThanMissingFiles().isEmpty() ? WRONG : permanent;
+    }
+    String retired = DataDirectoryId.whyRetired(read.dataDirectory());
+    if (!retired.isEmpty()) {
+      spec.commandLine().getErr().println("cannot start: " + retired);
+      return permanent;
     }
     if (read.bootstrap().joinOnly()) {
+      state = isStopping -> SystemdNotifier.State.waiting("no configured member responds");
       new ClusterProbe(read).awaitDataOrMember();
+      state = isStopping -> null;
     }
     NodeSupervisor node;
     try {
@@ -67,6 +85,7 @@ public final class ServerCommand implements Callable<Integer> {
     } catch (RuntimeException e) {
       return refused(e);
     }
+    state = node::serviceState;
     Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "shutdown"));
     node.run();
     return 0;
@@ -77,6 +96,12 @@ public final class ServerCommand implements Callable<Integer> {
     org.slf4j.LoggerFactory.getLogger(ServerCommand.class).error("cannot start", failure);
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       spec.commandLine().getErr().println("cannot start: " + cause.getMessage());
+      if (cause instanceof FileSystemException denied
+          && "Read-only file system".equals(denied.getReason())) {
+        spec.commandLine()
+            .getErr()
+            .println("under systemd, add ReadWritePaths= for it with 'systemctl edit quorumkeep'");
+      }
     }
     // Threads of parts that had started already must not keep the process.
     Runtime.getRuntime().halt(WRONG);

@@ -3,10 +3,16 @@ package io.quorumkeep.node.server.command;
 
 import io.quorumkeep.common.Fsync;
 import io.quorumkeep.node.cluster.backup.SuccessorClusterState;
+import io.quorumkeep.node.cluster.trust.LocalKeys;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.EpochSecrets;
+import io.quorumkeep.node.crypto.bc.CmsEscrowSealer;
+import io.quorumkeep.node.crypto.bc.RecoveryCertificates;
+import io.quorumkeep.node.domain.trust.Retirements;
 import io.quorumkeep.node.keys.seal.EpochFile;
 import io.quorumkeep.node.keys.seal.RootSeal;
+import io.quorumkeep.node.keys.seal.ShamirSeal;
+import io.quorumkeep.node.keys.seal.UnsealKey;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
@@ -27,6 +33,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -127,6 +134,31 @@ final class SuccessorDataDirectory implements AutoCloseable {
     try (RootSeal seal = RootOfTrust.open(config.seal(), entropy).seal()) {
       seal.prepare();
     }
+  }
+
+  /** The configuration for a restore is often an old copy. */
+  void requireTrustedKeys(Retirements retired) {
+    Path unsealKey = config.seal().unsealKey();
+    String problem =
+        new LocalKeys(
+                unsealKey == null
+                    ? null
+                    : new ShamirSeal(() -> UnsealKey.read(unsealKey), RootOfTrust.tools(entropy)),
+                sealer(),
+                () -> retired)
+            .problem();
+    if (!problem.isEmpty()) {
+      throw new StartRefusedException(problem);
+    }
+  }
+
+  boolean hasOtherRecoveryKeyThan(byte[] sealed) {
+    return sealer().recipients(sealed).stream().anyMatch(each -> !each.inImage());
+  }
+
+  private CmsEscrowSealer sealer() {
+    return new CmsEscrowSealer(
+        RecoveryCertificates.read(config.archive().recipients(), Instant.now()));
   }
 
   /** Begins the cluster with what the store holds. */

@@ -41,6 +41,14 @@ record DiskCheck(Path data, boolean nonDurableAllowed) implements Doctor.Check {
     }
     List<Finding> findings = new ArrayList<>();
     try {
+      if (Files.exists(Path.of("/etc/default/quorumkeep"))
+          && !data.startsWith("/var/lib/quorumkeep")) {
+        findings.add(
+            Finding.notice(
+                "disk",
+                "the package's service can write only in /var/lib/quorumkeep",
+                "add ReadWritePaths=" + data + " with 'systemctl edit quorumkeep'"));
+      }
       findings.add(latency());
       findings.add(space());
       findings.add(durability());

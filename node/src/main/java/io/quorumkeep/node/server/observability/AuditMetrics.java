@@ -48,6 +48,9 @@ public final class AuditMetrics implements PublisherListener {
         .description("Audit records committed and not yet published")
         .strongReference(true)
         .register(registry);
+    Gauge.builder("quorumkeep.audit.outbox.max.records", () -> outboxMaxRecords)
+        .description("The backlog of audit records at which requests are refused")
+        .register(registry);
     Gauge.builder("quorumkeep.audit.outbox.oldest", this::outboxOldestSeconds)
         .description("Age of the oldest audit record not yet published; 0 if there is none")
         .baseUnit("seconds")

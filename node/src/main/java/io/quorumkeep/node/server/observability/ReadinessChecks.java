@@ -12,7 +12,10 @@ import io.quorumkeep.raft.RaftStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * What must hold for requests to be sent to a node.
@@ -24,6 +27,7 @@ public record ReadinessChecks(
     RaftNode raft,
     ElectionMonitor elections,
     Supplier<String> whyNotFormed,
+    Supplier<String> whyDistrusted,
     Supplier<String> whySealed,
     ClockSkewMonitor clocks,
     LeaderMonitor fitness,
@@ -46,12 +50,22 @@ public record ReadinessChecks(
   }
 
   /** The warnings among {@code checks}, except those about witnesses. */
-  public static List<String> otherWarnings(List<HealthCheck> checks) {
-    return checks.stream()
+  public static SortedMap<String, String> otherWarnings(List<HealthCheck> checks) {
+    SortedMap<String, String> found = new TreeMap<>();
+    checks.stream()
         .filter(check -> !check.required() && !check.name().equals(WITNESSES))
+        .forEach(check -> found.put(check.name(), check.problem().get()));
+    found.values().removeIf(String::isEmpty);
+    return found;
+  }
+
+  /** What the required ones among {@code checks} complain of; empty if all pass. */
+  public static String whyUnready(List<HealthCheck> checks) {
+    return checks.stream()
+        .filter(HealthCheck::required)
         .map(check -> check.problem().get())
         .filter(problem -> !problem.isEmpty())
-        .toList();
+        .collect(Collectors.joining("; "));
   }
 
   /** Why no requests should be sent here; empty if they should. */
@@ -68,6 +82,7 @@ public record ReadinessChecks(
         HealthCheck.required("caught-up", this::lag),
         HealthCheck.required("disk", raft::diskProblem),
         HealthCheck.required("formed", whyNotFormed),
+        HealthCheck.required("trusted", whyDistrusted),
         HealthCheck.required("unsealed", whySealed),
         HealthCheck.required("confirmed", confirmations::problem),
         HealthCheck.required("not-set-back", witnesses::problem),

@@ -42,8 +42,7 @@ public final class DataDirectoryId {
     Path file = directory.resolve("disk-name");
     try {
       String text = Files.notExists(file) ? "" : Files.readString(file, ISO_8859_1).strip();
-      // Either end is enough, so that a flipped bit does not bring a removed member back.
-      if (text.startsWith("left") || text.endsWith("cluster")) {
+      if (hasLeft(text)) {
         throw left(directory);
       }
       if (!NAME.matcher(text).matches()) {
@@ -54,6 +53,23 @@ public final class DataDirectoryId {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read or write " + file, e);
     }
+  }
+
+  /** Why no node can ever start on this directory; empty if one can. */
+  public static String whyRetired(Path directory) {
+    Path file = directory.resolve("disk-name");
+    try {
+      return Files.isReadable(file) && hasLeft(Files.readString(file, ISO_8859_1).strip())
+          ? String.valueOf(left(directory).getMessage())
+          : "";
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + file, e);
+    }
+  }
+
+  /** Either end is enough, so that a flipped bit does not bring a removed member back. */
+  private static boolean hasLeft(String text) {
+    return text.startsWith("left") || text.endsWith("cluster");
   }
 
   /**

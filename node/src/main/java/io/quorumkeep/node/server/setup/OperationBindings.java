@@ -23,6 +23,7 @@ import io.quorumkeep.node.api.operations.PlanOperations;
 import io.quorumkeep.node.api.operations.ProductionOperations;
 import io.quorumkeep.node.api.operations.SealOperations;
 import io.quorumkeep.node.api.operations.TokenOperations;
+import io.quorumkeep.node.api.operations.TrustOperations;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.ProofQueries;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
@@ -94,6 +95,10 @@ public record OperationBindings(
             ProductionOperations.group(),
             new ProductionOperations.Dependencies(
                 queries, cluster, () -> cluster.checkProduction(stateMachine::usage), scans))
+        .bind(
+            TrustOperations.group(),
+            new TrustOperations.Dependencies(
+                stateMachine::trust, stateMachine::grants, cluster, ports.time()::now))
         .bind(AuditOperations.group(), audit)
         .bind(
             MemberOperations.group(), new MemberOperations.Dependencies(cluster, roster.changes()))

@@ -21,6 +21,8 @@ import io.quorumkeep.node.cluster.health.LeaderStallDetector;
 import io.quorumkeep.node.cluster.membership.ClusterJoin;
 import io.quorumkeep.node.cluster.membership.MembershipCoordinator;
 import io.quorumkeep.node.cluster.membership.MembershipServices;
+import io.quorumkeep.node.cluster.trust.LocalKeys;
+import io.quorumkeep.node.cluster.trust.TrustReporter;
 import io.quorumkeep.node.crypto.KeyMaterialWrapper;
 import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.keys.erasure.ErasureCoordinator;
@@ -126,7 +128,7 @@ public record ReplicaServiceFactory(
         settings.place().cluster(),
         ports.store(),
         ports.vault().secrets(),
-        ports.sealer(),
+        localKeys(),
         ports.entropy(),
         thread(ThreadRole.BACKUP),
         ports.halt());
@@ -191,7 +193,8 @@ public record ReplicaServiceFactory(
             stateMachine::facts,
             stateMachine::erasure,
             commit::held,
-            witnesses.ownWork()));
+            witnesses.ownWork(),
+            () -> localKeys().problem().isEmpty()));
   }
 
   public OffsiteWaiters newOffsiteWaiters() {
@@ -203,8 +206,16 @@ public record ReplicaServiceFactory(
   }
 
   public RecoveryKeyReporter newRecoveryKeyReporter() {
-    return new RecoveryKeyReporter(
-        settings.node(), ports.sealer()::names, reporting(ThreadRole.FORMATION));
+    return new RecoveryKeyReporter(settings.node(), localKeys(), reporting(ThreadRole.FORMATION));
+  }
+
+  public LocalKeys localKeys() {
+    return new LocalKeys(ports.shares(), ports.sealer(), () -> stateMachine.trust().retired());
+  }
+
+  public TrustReporter newTrustReporter() {
+    return new TrustReporter(
+        localKeys(), ports.vault(), stateMachine, commands, thread(ThreadRole.FORMATION));
   }
 
   private OffsiteReporter.Dependencies reporting(ThreadRole role) {
@@ -297,7 +308,11 @@ public record ReplicaServiceFactory(
   public LeaseChecker newLeaseChecker() {
     return new LeaseChecker(
         new LeaseBarrier(commands, thread(ThreadRole.CATCH_UP)),
-        new LeaseQueries(ports.store(), stateMachine::grants, stateMachine::offsiteRule),
+        new LeaseQueries(
+            ports.store(),
+            stateMachine::grants,
+            stateMachine::offsiteRule,
+            () -> stateMachine.trust().retired()),
         thread(ThreadRole.LEASES));
   }
 
@@ -306,7 +321,7 @@ public record ReplicaServiceFactory(
   }
 
   private EscrowCopyFactory.Ports escrowPorts() {
-    return new EscrowCopyFactory.Ports(ports.sealer(), ports.entropy());
+    return new EscrowCopyFactory.Ports(localKeys(), ports.entropy());
   }
 
   private Scheduler thread(ThreadRole role) {

@@ -18,6 +18,7 @@ import io.quorumkeep.node.runtime.time.SystemTime;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +53,8 @@ public record RootOfTrust(RootSeal seal, @Nullable ShamirSeal shares, List<KmsSe
     ShamirSeal shares =
         unsealKey == null ? null : new ShamirSeal(() -> UnsealKey.read(unsealKey), tools(entropy));
     if (shares != null) {
-      providers.add(new RootSeal.Provider(() -> "unseal key " + shares.key().name(), shares));
+      providers.add(
+          new RootSeal.Provider(() -> UnsealKey.providerName(shares.key().fingerprint()), shares));
     }
     List<KmsSeal> kms = KmsSeal.allOf(settings.kms(), System.getenv(), entropy, new SystemTime());
     kms.forEach(seal -> providers.add(new RootSeal.Provider(seal.name(), seal)));
@@ -61,5 +63,12 @@ public record RootOfTrust(RootSeal seal, @Nullable ShamirSeal shares, List<KmsSe
 
   public static UnsealKey.Tools tools(EntropySource entropy) {
     return new UnsealKey.Tools(new XWingBox(), new ShamirSharing(), entropy);
+  }
+
+  /** Call it before the epoch file opens, because that may already draw a new root key. */
+  public void refuse(Predicate<String> isRetired) {
+    if (shares != null) {
+      shares.refuse(isRetired);
+    }
   }
 }

@@ -31,6 +31,8 @@ import io.quorumkeep.node.domain.offsite.WaitingVersion;
 import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.Role;
+import io.quorumkeep.node.domain.trust.Retirement;
+import io.quorumkeep.node.domain.trust.TrustedKeySet;
 import java.io.IOException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,9 @@ public final class StorageCodec<T> {
   public static final StorageCodec<NamespacePolicy> NAMESPACE_POLICY =
       new StorageCodec<>(NamespacePolicy.class);
   public static final StorageCodec<OffsiteState> OFFSITE = new StorageCodec<>(OffsiteState.class);
+  public static final StorageCodec<TrustedKeySet> TRUSTED_KEYS =
+      new StorageCodec<>(TrustedKeySet.class);
+  public static final StorageCodec<Retirement> RETIREMENT = new StorageCodec<>(Retirement.class);
   public static final StorageCodec<WaitingVersion> WAITING_VERSION =
       new StorageCodec<>(WaitingVersion.class);
   public static final StorageCodec<Proposal> PROPOSAL = new StorageCodec<>(Proposal.class);

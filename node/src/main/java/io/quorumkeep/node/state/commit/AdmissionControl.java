@@ -9,11 +9,26 @@ public interface AdmissionControl {
   /** Returns why not, or null. */
   @Nullable RequestFailure check();
 
+  /** The same for a restriction or a status request, which may use the reserve of its account. */
+  default @Nullable RequestFailure checkWithReserve(Object account) {
+    return check();
+  }
+
   /** Takes what both take. */
   default AdmissionControl and(AdmissionControl other) {
-    return () -> {
-      RequestFailure first = check();
-      return first == null ? other.check() : first;
+    AdmissionControl own = this;
+    return new AdmissionControl() {
+      @Override
+      public @Nullable RequestFailure check() {
+        RequestFailure first = own.check();
+        return first == null ? other.check() : first;
+      }
+
+      @Override
+      public @Nullable RequestFailure checkWithReserve(Object account) {
+        RequestFailure first = own.checkWithReserve(account);
+        return first == null ? other.checkWithReserve(account) : first;
+      }
     };
   }
 }

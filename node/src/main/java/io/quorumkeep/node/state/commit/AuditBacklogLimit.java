@@ -2,20 +2,55 @@
 package io.quorumkeep.node.state.commit;
 
 import io.quorumkeep.node.state.codec.ClusterFacts;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects client requests while the backlog of unexported audit records is at its limit.
- *
- * @param facts as of the last entry applied
+ * Rejects client requests while the backlog of unexported audit records is at its limit. Uses
+ * resume as soon as it shrinks, so restrictions must get in before that.
  */
-public record AuditBacklogLimit(Supplier<ClusterFacts> facts, long maxRecords)
-    implements AdmissionControl {
+public final class AuditBacklogLimit implements AdmissionControl {
+  static final int RESERVE = 10_000;
+  private static final int MAX_ACCOUNTS = 1_000;
+
+  private final Supplier<ClusterFacts> facts;
+  private final long maxRecords;
+
+  // Guarded by this. The reserves are new whenever records have been published.
+  private final Map<Object, Integer> used = new HashMap<>();
+  private long published;
+
+  /** The facts are as of the last entry applied. */
+  public AuditBacklogLimit(Supplier<ClusterFacts> facts, long maxRecords) {
+    this.facts = facts;
+    this.maxRecords = maxRecords;
+  }
+
   @Override
   public @Nullable RequestFailure check() {
     ClusterFacts now = facts.get();
     long waiting = now.auditHead().sequence() - now.publishedSequence();
     return waiting > maxRecords ? RequestFailure.AUDIT_OUTBOX_FULL : null;
+  }
+
+  @Override
+  public @Nullable RequestFailure checkWithReserve(Object account) {
+    RequestFailure full = check();
+    return full == null || take(account) ? null : full;
+  }
+
+  private synchronized boolean take(Object account) {
+    if (published != facts.get().publishedSequence()) {
+      published = facts.get().publishedSequence();
+      used.clear();
+    }
+    int taken = used.getOrDefault(account, 0);
+    if (taken == RESERVE || (taken == 0 && used.size() == MAX_ACCOUNTS)) {
+      return false;
+    }
+    used.put(account, taken + 1);
+    return true;
   }
 }

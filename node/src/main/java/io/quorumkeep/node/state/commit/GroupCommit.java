@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -179,7 +180,14 @@ public final class GroupCommit implements BatchListener {
 
   /** Takes the requests of one call. Each is told how it ended, perhaps before this returns. */
   void submit(List<PendingRequest> call) {
-    RequestFailure refusal = admission.check();
+    submitUnless(admission.check(), call);
+  }
+
+  void submitWithReserve(List<PendingRequest> call, Object account) {
+    submitUnless(admission.checkWithReserve(account), call);
+  }
+
+  private void submitUnless(@Nullable RequestFailure refusal, List<PendingRequest> call) {
     if (refusal == null) {
       submit(call, callers);
     } else {

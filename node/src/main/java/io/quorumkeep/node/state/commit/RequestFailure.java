@@ -23,6 +23,8 @@ public enum RequestFailure {
   AUDIT_OUTBOX_FULL(false),
   /** This node has no epoch secret yet, so it cannot open key material. */
   SEALED(false),
+  /** This node is configured with a retired key, and encrypts no secret for it. */
+  RETIRED_KEY_CONFIGURED(false),
   /** Too few witnesses have told this node yet that the cluster was not rolled back. */
   WITNESS_NOT_HEARD(false),
 

@@ -47,6 +47,12 @@ public final class RequestSubmitter {
     return new RequestSubmitter(commit::submitOfSelf, commit, time, longest);
   }
 
+  /** For requests that must pass a full audit outbox. Each account has a reserve of its own. */
+  public RequestSubmitter withReserve(Object account) {
+    return new RequestSubmitter(
+        call -> commit.submitWithReserve(call, account), commit, time, longest);
+  }
+
   /**
    * Sends a request.
    *

@@ -176,6 +176,13 @@ record ChangeDispatcher(
   }
 
   @Override
+  public Verdict changeTrust(ParsedRequest.ChangeTrust change) {
+    return mayI()
+        ? new TrustHandler(state, work, principal).evaluate(change, logins.origin())
+        : notPermitted();
+  }
+
+  @Override
   public Verdict changeOffsite(ParsedRequest.ChangeOffsite change) {
     return mayI()
         ? new OffsiteHandler(state, work, approvals, principal).evaluate(change.command())

@@ -3,6 +3,7 @@ package io.quorumkeep.node.state.machine;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.domain.Ancestors;
+import io.quorumkeep.node.domain.CertificateKeys;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Digest;
@@ -22,6 +23,7 @@ import io.quorumkeep.node.domain.member.Membership;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.trust.TrustRules;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.LogCodec;
 import io.quorumkeep.node.state.digest.RowDigest;
@@ -33,6 +35,7 @@ import io.quorumkeep.node.state.store.StateReader;
 import io.quorumkeep.node.state.store.StoreException;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicatedStateMachine;
+import io.quorumkeep.tls.CertificatePath;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +69,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   private volatile KeyUseCounters uses;
   private volatile GrantSet grants;
   private volatile LoginLookup logins;
+  private volatile TrustRules trust;
 
   /**
    * How much a node keeps.
@@ -160,6 +164,7 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
     uses = state.uses();
     grants = state.grants();
     logins = state.logins();
+    trust = state.trustRules();
     facts = state.facts();
   }
 
@@ -219,6 +224,18 @@ public final class ClusterStateMachine implements ReplicatedStateMachine {
   /** The credentials and tokens as of the last entry applied, or the next. From any thread. */
   public LoginLookup logins() {
     return logins;
+  }
+
+  /** As of the last entry applied. From any thread. */
+  public TrustRules trust() {
+    return trust;
+  }
+
+  @Override
+  public boolean isRevoked(String principal, CertificatePath path) {
+    return trust
+        .retired()
+        .revokes(principal, new CertificateKeys(path.fingerprints(), path.issuedAt()));
   }
 
   /** How a version was used, as of the last entry applied. From any thread. */

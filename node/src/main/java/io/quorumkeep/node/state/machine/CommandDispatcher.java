@@ -255,6 +255,13 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
             new Detail("from", String.join("; ", before.ofAnyMember()))));
   }
 
+  @Override
+  public CommandOutcome reportTrust(CommandBody.ReportTrust sent) {
+    new TrustHandler(state, writes, command.origin().principal())
+        .report(sent.report(), this::audit);
+    return CommandOutcome.done(0, null);
+  }
+
   private CommandOutcome audit(String operation, List<Detail> details) {
     long sequence =
         records.write(command, operation, ResourcePattern.EVERYTHING.text(), 0, null, details);
@@ -279,7 +286,7 @@ final class CommandDispatcher implements CommandBody.Cases<CommandOutcome> {
   @Override
   public CommandOutcome advanceCursor(CommandBody.AdvanceCursor advance) {
     writes.published(advance.sequence());
-    return state.logins().hasEnded(command.origin(), writes.now())
+    return state.hasEnded(command.origin(), writes.now())
         ? CommandOutcome.rejected(0, LoginLookup.ENDED)
         : CommandOutcome.done(0, null);
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.Permission;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.Rejection;
@@ -69,13 +70,22 @@ record CredentialHandler(
         : Verdict.accepted(ApprovalStatus.Cleared.FREE, details, Verdict.NO_EFFECT);
   }
 
+  private int countForCaller() {
+    int count = state.logins().credentialCount();
+    return count >= CredentialRules.MAX_CREDENTIALS
+            && Feature.CREDENTIAL_RESERVE.isEnabledAt(state.featureLevel())
+            && state.logins().credentialsIssuedBy(principal) < CredentialRules.SHARE
+        ? count - CredentialRules.RESERVE
+        : count;
+  }
+
   private Verdict decide(
       CredentialCommand command, @Nullable Credential before, List<Detail> details) {
     Key key = state.key(CredentialKey.NAME);
     CredentialRules.Situation situation =
         new CredentialRules.Situation(
             before,
-            state.logins().credentialCount(),
+            countForCaller(),
             key == null ? 1 : key.currentVersion(),
             work.nextSequence(),
             work.now());

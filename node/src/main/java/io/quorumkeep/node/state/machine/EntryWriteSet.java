@@ -200,6 +200,7 @@ final class EntryWriteSet {
       credentials.write(batch);
       erasure.write(batch);
       cluster.write(batch);
+      state.trust().write(batch);
       offsite.write(batch, facts, !events.isEmpty());
       events.write(batch);
       writeRecords(batch);

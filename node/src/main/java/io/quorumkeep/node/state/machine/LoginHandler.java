@@ -75,11 +75,14 @@ record LoginHandler(WorkingState state, EntryWriteSet work, GrantSet grants, Ori
   /** Why the login does not let a request be evaluated, or null if it does. */
   @Nullable Rejection refusal(ParsedRequest asked) {
     Login login = origin.login();
-    if (login == null || hasHappened(asked.change())) {
+    if (hasHappened(asked.change())) {
       return null;
     }
-    if (!state.logins().holds(login, work.now())) {
+    if (state.hasEnded(origin, work.now())) {
       return LoginLookup.ENDED;
+    }
+    if (login == null) {
+      return null;
     }
     if (Feature.DUAL_CONTROL_BY_PEOPLE.isEnabledAt(state.featureLevel())
         && DualControlEligibility.bars(login, asked.subject().permission())) {

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.state.machine;
 
-import io.quorumkeep.node.domain.Login;
-import io.quorumkeep.node.domain.Origin;
+import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.credential.Credential;
 import io.quorumkeep.node.domain.credential.CredentialEvent;
 import io.quorumkeep.node.domain.credential.CredentialRules;
@@ -26,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ final class LoginIndex implements LoginLookup {
   private static final Comparator<LoginToken> BY_EXPIRY =
       Comparator.comparing(LoginToken::expiresAt).thenComparing(LoginToken::id);
 
-  // These two have no order, and are never walked.
+  // These two have no order.
   private final Map<String, Credential> credentials = new ConcurrentHashMap<>();
   private final Map<String, LoginToken> tokens = new ConcurrentHashMap<>();
 
@@ -66,10 +66,11 @@ final class LoginIndex implements LoginLookup {
     return tokens.get(id);
   }
 
-  /** Whether a request comes with a login that no longer holds. */
-  boolean hasEnded(Origin origin, Instant now) {
-    Login login = origin.login();
-    return login != null && !holds(login, now);
+  /** A count does not depend on the order. */
+  long credentialsIssuedBy(Principal issuer) {
+    return credentials.values().stream()
+        .filter(each -> each.current().issuer().equals(issuer))
+        .count();
   }
 
   int credentialCount() {
@@ -150,6 +151,10 @@ final class LoginIndex implements LoginLookup {
   /** The tokens that match, also those that have ended but are still stored. */
   List<LoginToken> matching(TokenFilter filter) {
     return byExpiry.stream().filter(filter::matches).toList();
+  }
+
+  void removeIf(Predicate<LoginToken> condition) {
+    byExpiry.stream().filter(condition).toList().forEach(this::remove);
   }
 
   private void unlist(LoginToken token) {

@@ -80,6 +80,8 @@ final class LostAccessChangeReplayer {
               : revokeCredential(change);
       case LOG_IN -> restrictToken(change);
       case SET_OFFSITE_POLICY -> tightenOffsitePolicy(change);
+      case REVOKE_CERTIFICATE, RETIRE_TRUSTED_KEY ->
+          new TrustHandler(state, writes, principal).repeat(change, recorder);
       case END_CUSTODY -> endCustody(change);
       case SEAL -> seal(change);
       case LIFT_SEAL, UNSEAL -> liftSeal(change);

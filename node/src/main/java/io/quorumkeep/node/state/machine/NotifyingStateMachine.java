@@ -4,6 +4,7 @@ package io.quorumkeep.node.state.machine;
 import com.google.protobuf.ByteString;
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.ReplicatedStateMachine;
+import io.quorumkeep.tls.CertificatePath;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -67,5 +68,10 @@ public record NotifyingStateMachine(
   @Override
   public void role(Role role, long term) {
     inner.role(role, term);
+  }
+
+  @Override
+  public boolean isRevoked(String principal, CertificatePath path) {
+    return inner.isRevoked(principal, path);
   }
 }

@@ -17,6 +17,7 @@ import io.quorumkeep.node.domain.batch.CommandBody;
 import io.quorumkeep.node.domain.key.KeyCommand;
 import io.quorumkeep.node.domain.key.KeyDeadline;
 import io.quorumkeep.node.domain.key.Usage;
+import io.quorumkeep.node.domain.trust.Retirements;
 import io.quorumkeep.node.state.codec.AccountDetails;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.StorageCodec;
@@ -89,7 +90,8 @@ public final class RestoreEntry {
       Restore restore,
       SortedMap<LostChangeOutcome, List<LostChange>> changes,
       List<KeyDeadline> postponed,
-      boolean sealed) {
+      boolean sealed,
+      Retirements retired) {
     public List<LostChange> changes(LostChangeOutcome kind) {
       return changes.getOrDefault(kind, List.of());
     }
@@ -225,8 +227,7 @@ public final class RestoreEntry {
             "*",
             0,
             planned == null ? List.of() : details(state.facts(), clusterId, planned));
-    // Older builds would neither hold, skip nor reserve, so they must not join.
-    Feature needed = lost.names().isEmpty() ? Feature.LOSS_TRACKING : Feature.LOST_NAMES;
+    Feature needed = neededFeature();
     if (!needed.isEnabledAt(state.featureLevel())) {
       int level = needed.level();
       List<Detail> levels =
@@ -239,6 +240,7 @@ public final class RestoreEntry {
           .change(record.getAsLong(), state.features().at(level), record);
     }
     writes.offsite().restored(sequence);
+    state.trust().put(state.trust().keys().inherited());
     LostKeyChangeReplayer keys =
         new LostKeyChangeReplayer(state, writes, recorder, cause.principal());
     LostAccessChangeReplayer access =
@@ -263,7 +265,15 @@ public final class RestoreEntry {
             cause.hold() || lost.hasUnread() || changes.containsKey(LostChangeOutcome.FAILED),
             0);
     state.put(state.ancestors().and(restore));
-    return new Result(restore, changes, postponed, state.seal().inForce());
+    return new Result(restore, changes, postponed, state.seal().inForce(), state.trust().retired());
+  }
+
+  /** Older builds would neither hold, skip, reserve nor retire, so they must not join. */
+  private Feature neededFeature() {
+    if (lost.changes().stream().anyMatch(TrustHandler::isRetirement)) {
+      return Feature.RECORDED_TRUST;
+    }
+    return lost.names().isEmpty() ? Feature.LOSS_TRACKING : Feature.LOST_NAMES;
   }
 
   /**

@@ -25,6 +25,7 @@ import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.offsite.WaitingVersions;
 import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.trust.TrustRules;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.RequestResult;
 import io.quorumkeep.node.state.codec.StorageCodec;
@@ -65,6 +66,7 @@ final class WorkingState implements UseChecks.State {
   private final ObjectCache<String, Proposal> proposals;
   private final OpenProposalCounter open;
   private final LoginIndex logins;
+  private final TrustRows trust;
   private final OutcomeDigest outcomes;
   private final Map<VersionId, KeyVersion> untilCommitted = new LinkedHashMap<>();
   private final WaitingVersions waiting;
@@ -100,6 +102,7 @@ final class WorkingState implements UseChecks.State {
         new KeyUseCounters(
             store, rows, rules.sha256(), facts.auditHead().sequence(), rules.recentUses());
     this.grantCounts = new GrantUseCounters(rows);
+    this.trust = new TrustRows(reader);
     this.logins = new LoginIndex(reader);
     this.outcomes = new OutcomeDigest(rows, rules.sha256());
     this.aliases = new AliasRows(reader);
@@ -325,7 +328,15 @@ final class WorkingState implements UseChecks.State {
 
   @Override
   public boolean hasEnded(Origin caller, Instant time) {
-    return logins.hasEnded(caller, time);
+    return logins.hasEnded(caller, trust.retired(), time);
+  }
+
+  TrustRows trust() {
+    return trust;
+  }
+
+  TrustRules trustRules() {
+    return new TrustRules(trust.keys(), trust.retired(), membership);
   }
 
   LoginIndex logins() {

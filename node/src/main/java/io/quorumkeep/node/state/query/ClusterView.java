@@ -63,7 +63,8 @@ public final class ClusterView {
     }
     try (KeyValueStore.View view = store.view()) {
       return ProductionCheck.run(
-          new StoredProductionFacts(new StateReader(view), uses, status().voters(), setup, health));
+          new StoredProductionFacts(
+              view, new StateReader(view), uses, status().voters(), setup, health));
     }
   }
 

@@ -15,4 +15,6 @@ public record HealthSnapshot(
     SortedMap<String, Instant> certificates,
     int witnesses,
     List<String> witnessProblems,
-    List<String> warnings) {}
+    SortedMap<String, String> warnings,
+    SortedMap<String, String> unreadyMembers,
+    SortedMap<String, Instant> overdueCertificates) {}

@@ -4,7 +4,6 @@ package io.quorumkeep.node.state.query;
 import io.quorumkeep.node.domain.Ancestors;
 import io.quorumkeep.node.domain.ClusterSeal;
 import io.quorumkeep.node.domain.KeyName;
-import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.audit.AuditRecord;
 import io.quorumkeep.node.domain.batch.CommandBody;
@@ -17,6 +16,7 @@ import io.quorumkeep.node.domain.lease.Lease;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.policy.DailyUses;
 import io.quorumkeep.node.domain.policy.GrantSet;
+import io.quorumkeep.node.domain.trust.Retirements;
 import io.quorumkeep.node.state.store.AuditRows;
 import io.quorumkeep.node.state.store.KeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
@@ -37,12 +37,17 @@ public final class LeaseQueries {
   private final StateReader state;
   private final Supplier<GrantSet> grants;
   private final Supplier<OffsiteRule> offsite;
+  private final Supplier<Retirements> retired;
 
   /** Finding a record decodes all records of its log entry, and clients ask again and again. */
   private final Map<Long, Lease> bySequence = new LinkedHashMap<>(16, 0.75f, true);
 
   public LeaseQueries(
-      KeyValueStore store, Supplier<GrantSet> grants, Supplier<OffsiteRule> offsite) {
+      KeyValueStore store,
+      Supplier<GrantSet> grants,
+      Supplier<OffsiteRule> offsite,
+      Supplier<Retirements> retired) {
+    this.retired = retired;
     this.store = store;
     this.state = new StateReader(store);
     this.grants = grants;
@@ -60,6 +65,7 @@ public final class LeaseQueries {
             new LeaseState(
                 state,
                 grants.get(),
+                retired.get(),
                 state.features().featureLevel(),
                 state.seal(),
                 state.ancestors()),
@@ -71,7 +77,7 @@ public final class LeaseQueries {
       if (lease == null || !lease.holder().equals(caller.principal())) {
         break;
       }
-      if (now.isBefore(lease.end()) && isAllowed(lease, caller.withoutCertificate(), checks)) {
+      if (now.isBefore(lease.end()) && isAllowed(lease, caller, checks)) {
         valid.add(sequence);
       }
     }
@@ -110,12 +116,16 @@ public final class LeaseQueries {
 
   /** Shows no use as counted, because the leased use was counted when it was allowed. */
   private record LeaseState(
-      StateReader rows, GrantSet grants, int featureLevel, ClusterSeal seal, Ancestors ancestors)
+      StateReader rows,
+      GrantSet grants,
+      Retirements retired,
+      int featureLevel,
+      ClusterSeal seal,
+      Ancestors ancestors)
       implements UseChecks.State {
     @Override
     public boolean hasEnded(Origin caller, Instant time) {
-      Login login = caller.login();
-      return login != null && !rows.holds(login, time);
+      return rows.hasEnded(caller, retired, time);
     }
 
     @Override

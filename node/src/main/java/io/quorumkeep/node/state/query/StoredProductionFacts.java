@@ -12,6 +12,9 @@ import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.production.GapAcceptance;
 import io.quorumkeep.node.domain.production.NodeSetup;
 import io.quorumkeep.node.domain.production.ProductionFacts;
+import io.quorumkeep.node.domain.trust.TrustRules;
+import io.quorumkeep.node.state.store.AuditRows;
+import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StateReader;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,9 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the facts of the production check from a node's store. */
 record StoredProductionFacts(
+    RowReader rows,
     StateReader state,
     StateQueries.UseCounter uses,
     List<String> voters,
@@ -51,8 +57,40 @@ record StoredProductionFacts(
   }
 
   @Override
-  public List<String> warnings() {
+  public SortedMap<String, String> warnings() {
     return health.warnings();
+  }
+
+  @Override
+  public SortedMap<String, String> unreadyMembers() {
+    return health.unreadyMembers();
+  }
+
+  @Override
+  public SortedMap<String, Instant> overdueCertificates() {
+    return health.overdueCertificates();
+  }
+
+  @Override
+  public @Nullable Instant unpublishedSince() {
+    AuditRecord oldest = AuditRows.find(rows, state.cluster().publishedSequence() + 1);
+    return oldest == null ? null : Instant.ofEpochMilli(oldest.timeMs());
+  }
+
+  @Override
+  public TrustRules trust() {
+    return new TrustRules(state.trustedKeys(), state.retirements(), state.membership());
+  }
+
+  @Override
+  public List<ProductionFacts.Drill> drills() {
+    return kept(
+        Permission.RECORD_DRILL,
+        record ->
+            new ProductionFacts.Drill(
+                Instant.ofEpochMilli(record.timeMs()),
+                record.detail("outcome").equals("PASSED"),
+                record.detail("recovery_key")));
   }
 
   @Override
@@ -104,14 +142,20 @@ record StoredProductionFacts(
   @Override
   public Map<String, GapAcceptance> acceptances() {
     Map<String, GapAcceptance> last = new TreeMap<>();
+    kept(Permission.ACCEPT_GAP, GapAcceptance::of).forEach(each -> last.put(each.gap(), each));
+    return last;
+  }
+
+  private <T> List<T> kept(Permission operation, Function<AuditRecord, T> reader) {
+    List<T> all = new ArrayList<>();
     List<AuditRecord> page = state.keptRecords(0, PAGE);
     while (!page.isEmpty()) {
       page.stream()
-          .filter(record -> record.operation().equals(Permission.ACCEPT_GAP.name()))
-          .map(GapAcceptance::of)
-          .forEach(acceptance -> last.put(acceptance.gap(), acceptance));
+          .filter(record -> record.operation().equals(operation.name()))
+          .map(reader)
+          .forEach(all::add);
       page = state.keptRecords(page.get(page.size() - 1).sequence(), PAGE);
     }
-    return last;
+    return all;
   }
 }

@@ -204,6 +204,16 @@ public final class RowKeys {
     return new byte[] {RowKind.OFFSITE_STATE.prefix()};
   }
 
+  /** {@code 0x38} in {@link Table#CLUSTER}: the keys that the members trust. */
+  public static byte[] trustedKeys() {
+    return new byte[] {RowKind.TRUSTED_KEYS.prefix()};
+  }
+
+  /** {@code 0x39 id} in {@link Table#CLUSTER}: a retirement, by its fingerprint or principal. */
+  public static byte[] retirement(String id) {
+    return joined(new byte[] {RowKind.RETIREMENTS.prefix()}, id.getBytes(StandardCharsets.UTF_8));
+  }
+
   /** {@code 0x31 u64 sequence} in {@link Table#CLUSTER}: a version that is not off-site yet. */
   public static byte[] waitingVersion(long sequence) {
     return joined(new byte[] {RowKind.WAITING_VERSIONS.prefix()}, sequence(sequence));

@@ -13,6 +13,7 @@ import io.quorumkeep.node.domain.offsite.WaitingVersions;
 import io.quorumkeep.node.domain.policy.GrantQuota;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.RoleRules;
+import io.quorumkeep.node.domain.trust.TrustRules;
 import io.quorumkeep.node.state.store.Growth.Limit;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,9 @@ public enum RowKind {
   CREDENTIALS(
       0x08,
       Growth.by(
-          Limit.atMost(CredentialRules.MAX_CREDENTIALS), Limit.NONE, Permission.ISSUE_CREDENTIAL)),
+          Limit.atMost(CredentialRules.MAX_CREDENTIALS + CredentialRules.RESERVE),
+          Limit.atMost(CredentialRules.MAX_CREDENTIALS),
+          Permission.ISSUE_CREDENTIAL)),
   TOKENS(
       0x09,
       new Growth(
@@ -76,6 +79,14 @@ public enum RowKind {
           Limit.NONE,
           Permission.CREATE_KEY,
           Permission.ROTATE_KEY)),
+  TRUSTED_KEYS(0x38, Growth.FIXED),
+  RETIREMENTS(
+      0x39,
+      Growth.by(
+          Limit.atMost(TrustRules.MAX_RETIREMENTS),
+          Limit.atMost(TrustRules.MAX_BY_ONE),
+          Permission.REVOKE_CERTIFICATE,
+          Permission.RETIRE_TRUSTED_KEY)),
   ROW_DIGEST(0x40, Growth.FIXED),
   INDEX_BY_NAME(
       0x50,

@@ -34,6 +34,8 @@ import io.quorumkeep.node.domain.policy.GrantQuota;
 import io.quorumkeep.node.domain.policy.GrantSet;
 import io.quorumkeep.node.domain.policy.Role;
 import io.quorumkeep.node.domain.policy.RoleSet;
+import io.quorumkeep.node.domain.trust.Retirements;
+import io.quorumkeep.node.domain.trust.TrustedKeySet;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.StorageCodec;
 import java.nio.charset.StandardCharsets;
@@ -227,6 +229,21 @@ public final class StateReader implements LoginLookup {
   public List<WaitingVersion> waitingVersions() {
     return following(
         RowKeys.waitingVersion(0), StorageCodec.WAITING_VERSION, each -> true, Integer.MAX_VALUE);
+  }
+
+  public TrustedKeySet trustedKeys() {
+    byte[] row = rows.get(Table.CLUSTER, RowKeys.trustedKeys());
+    return row == null ? TrustedKeySet.NONE : StorageCodec.TRUSTED_KEYS.decode(row);
+  }
+
+  public Retirements retirements() {
+    return new Retirements(
+        following(
+            RowKeys.retirement(""), StorageCodec.RETIREMENT, each -> true, Integer.MAX_VALUE));
+  }
+
+  public boolean isRetired(String fingerprint) {
+    return rows.get(Table.CLUSTER, RowKeys.retirement(fingerprint)) != null;
   }
 
   public Ancestors ancestors() {

@@ -4,6 +4,7 @@ package io.quorumkeep.node.transport.grpc;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerTransportFilter;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
 import io.quorumkeep.node.api.auth.AuthenticationException;
@@ -17,6 +18,9 @@ import io.quorumkeep.node.transport.netty.ReloadingSslContext;
 import io.quorumkeep.node.transport.netty.SourceAddresses;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +42,7 @@ final class ConnectionFilter extends ServerTransportFilter {
   private final int maxTotal;
   private final int maxPerPrincipal;
   private final Map<Principal, Integer> open = new HashMap<>();
+  private volatile Predicate<Origin> shouldReconnect = origin -> false;
   private int total;
 
   /** Connections that were refused and have not ended yet. */
@@ -69,7 +74,34 @@ final class ConnectionFilter extends ServerTransportFilter {
       log.warn("connection from {} closed: {}", principal(caller), refusal);
       throw new TooManyConnectionsException(refusal);
     }
+    Channel channel = transport.get(TlsNegotiator.CHANNEL);
+    Origin origin = caller.origin();
+    if (channel != null && origin != null) {
+      watch(channel, origin);
+    }
     return transport.toBuilder().set(Caller.OF_CONNECTION, caller).build();
+  }
+
+  void disconnectIf(Predicate<Origin> condition) {
+    shouldReconnect = condition;
+  }
+
+  /** gRPC closes with a GOAWAY, so the calls in flight get their responses. */
+  private void watch(Channel channel, Origin origin) {
+    AtomicBoolean isClosing = new AtomicBoolean();
+    var timer =
+        channel
+            .eventLoop()
+            .scheduleWithFixedDelay(
+                () -> {
+                  if (shouldReconnect.test(origin) && !isClosing.getAndSet(true)) {
+                    var unusedClose = channel.close();
+                  }
+                },
+                1,
+                1,
+                TimeUnit.SECONDS);
+    var unused = channel.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
 import io.quorumkeep.node.api.operations.OperationRegistry;
+import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.transport.netty.CallObserver;
 import io.quorumkeep.node.transport.netty.EventLoops;
 import io.quorumkeep.node.transport.netty.ReloadingSslContext;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -158,6 +160,11 @@ public final class GrpcServer implements AutoCloseable {
   /** Who this node is for clients that connect now. */
   public TlsIdentity identity() {
     return tls.identity();
+  }
+
+  /** Ends the connections of these callers, within a second. */
+  public void disconnectIf(Predicate<Origin> condition) {
+    gate.disconnectIf(condition);
   }
 
   /** The connections that were made since the start. */

@@ -10,6 +10,7 @@ import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
 import io.grpc.netty.shaded.io.grpc.netty.NettySslContextServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.ProtocolNegotiationEvent;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -28,6 +29,8 @@ final class TlsNegotiator implements ProtocolNegotiator {
   /** Behind a proxy, this differs from the remote address. */
   static final Attributes.Key<InetSocketAddress> CALLER =
       Attributes.Key.create("quorumkeep-caller");
+
+  static final Attributes.Key<Channel> CHANNEL = Attributes.Key.create("quorumkeep-channel");
 
   private final ReloadingSslContext tls;
   private final ProxyProtocol proxies;
@@ -64,6 +67,7 @@ final class TlsNegotiator implements ProtocolNegotiator {
             standard.newNegotiator(new FixedObjectPool<>(tls.queueHandshake(context.channel())));
         Attributes attributes =
             InternalProtocolNegotiationEvent.getAttributes(start).toBuilder()
+                .set(CHANNEL, context.channel())
                 .set(CALLER, ProxyProtocol.callerOf(context.channel()))
                 .build();
         context.pipeline().replace(this, null, negotiator.newHandler(connection));

@@ -23,8 +23,10 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import io.quorumkeep.http.HttpRefusal;
+import io.quorumkeep.node.api.auth.CallerIdentity;
 import io.quorumkeep.node.api.auth.ClientCaBinding;
 import io.quorumkeep.node.api.auth.SpiffeIdExtractor;
+import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.state.commit.PayloadBudget;
 import io.quorumkeep.node.transport.netty.ConnectionTable;
 import io.quorumkeep.node.transport.netty.ProxyProtocol;
@@ -123,7 +125,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter
 
   @Override
   public boolean isOverdue() {
-    Duration timeout = isIdle() ? IDLE : deps.settings().requestTimeout();
+    // A new connection gets a second for its request, so that its caller learns the reason.
+    Duration idle = shouldReconnect() ? Duration.ofSeconds(1) : IDLE;
+    Duration timeout = isIdle() ? idle : deps.settings().requestTimeout();
     return !isAnswering() && deps.time().nanos() - stepBegan > timeout.toNanos();
   }
 
@@ -246,6 +250,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter
     go(Step.SENDING);
     boolean goesOn =
         current.keepsAlive()
+            && !shouldReconnect()
             && !connections.table().isDraining()
             && stepBegan - opened < deps.settings().maxConnectionAge().toNanos();
     PayloadBudget.Reservation room =
@@ -285,6 +290,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter
     count(call, refusal, stepBegan);
     go(Step.DISCARDING);
     var unused = channel.writeAndFlush(response(call, call.front().refusal(refusal), false));
+  }
+
+  private boolean shouldReconnect() {
+    CallerIdentity who = peer == null ? null : peer.certified();
+    return who != null
+        && deps.gateway().shouldReconnect(new Origin(who.principal(), "", "", "", who.login()));
   }
 
   private void next() {

@@ -49,4 +49,9 @@ public final class TestSealer implements EscrowSealer {
   public List<Recipient> recipients(byte[] image) {
     return sealer.recipients(image);
   }
+
+  @Override
+  public List<String> fingerprints() {
+    return sealer.fingerprints();
+  }
 }

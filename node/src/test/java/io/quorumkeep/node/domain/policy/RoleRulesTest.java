@@ -45,7 +45,9 @@ class RoleRulesTest {
     assertThat(BuiltInRoles.toStore(roles, 15, 16))
         .extracting(Role::id)
         .containsExactly("operator", "backup", "pipeline");
-    assertThat(BuiltInRoles.toStore(roles, 16, 17)).isEmpty();
+    assertThat(BuiltInRoles.toStore(roles, 16, 17))
+        .extracting(Role::id)
+        .containsExactly("administrator");
   }
 
   private static String digest(List<Role> roles) {

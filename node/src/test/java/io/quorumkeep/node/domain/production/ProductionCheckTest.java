@@ -3,8 +3,11 @@ package io.quorumkeep.node.domain.production;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.common.Feature;
+import io.quorumkeep.node.domain.CertificateKeys;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Permission;
+import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.feature.Features;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.Membership;
@@ -20,6 +23,13 @@ import io.quorumkeep.node.domain.policy.GrantEffect;
 import io.quorumkeep.node.domain.policy.KnownCallers;
 import io.quorumkeep.node.domain.policy.PrincipalPattern;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
+import io.quorumkeep.node.domain.trust.MemberTrust;
+import io.quorumkeep.node.domain.trust.Retirement;
+import io.quorumkeep.node.domain.trust.Retirements;
+import io.quorumkeep.node.domain.trust.TrustKind;
+import io.quorumkeep.node.domain.trust.TrustRules;
+import io.quorumkeep.node.domain.trust.TrustedKey;
+import io.quorumkeep.node.domain.trust.TrustedKeySet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +44,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -71,8 +82,17 @@ class ProductionCheckTest {
               "expiry:peer",
               cluster -> cluster.certificates.put("peer", NOW.plus(Duration.ofDays(20)))),
           opens("expiry:pay/card/1", cluster -> cluster.endings.put("pay/card/1", "decrypting")),
-          opens("upgrade", cluster -> cluster.level = 15),
-          opens("warnings", cluster -> cluster.warnings.add("the disk is almost full")));
+          opens("upgrade", cluster -> cluster.level--),
+          opens("members:node-1", cluster -> cluster.unready.put("node-1", "it is sealed")),
+          opens("trust:b", cluster -> cluster.report("node-1", "a", "b")),
+          opens("trust:b", cluster -> cluster.report("node-1", "a", "b").report("node-1", "a")),
+          opens("trust:a", cluster -> cluster.retire(TrustKind.CLIENT_CA, "a")),
+          opens("drill", cluster -> cluster.retire(TrustKind.RECOVERY_KEY, "r")),
+          opens("drill", cluster -> cluster.drillKey = "a former key"),
+          opens("drill", cluster -> cluster.hasFailedDrill = true),
+          opens("audit-export:backlog", cluster -> cluster.unpublishedSince = NOW.minusSeconds(61)),
+          opens("expiry:witness-w", cluster -> cluster.overdue.put("witness-w", NOW)),
+          opens("warnings:disk", cluster -> cluster.warnings.put("disk", "it is almost full")));
 
   @Test
   void givenEverySafeguard_whenChecked_thenOnlyWhatTheClusterCannotKnowIsLeft() {
@@ -146,7 +166,14 @@ class ProductionCheckTest {
   private static final class Cluster implements ProductionFacts {
     final List<Grant> grants = new ArrayList<>();
     final List<String> witnessProblems = new ArrayList<>();
-    final List<String> warnings = new ArrayList<>();
+    final SortedMap<String, String> warnings = new TreeMap<>();
+    final SortedMap<String, String> unready = new TreeMap<>();
+    final SortedMap<String, Instant> overdue = new TreeMap<>();
+    TrustedKeySet keys = TrustedKeySet.NONE;
+    Retirements retired = new Retirements(List.of());
+    Instant unpublishedSince = NOW.minusSeconds(59);
+    String drillKey = "";
+    boolean hasFailedDrill;
     final List<String> withoutApprovals = new ArrayList<>();
     final SortedMap<String, Instant> certificates =
         new TreeMap<>(Map.of("peer", NOW.plus(Duration.ofDays(22))));
@@ -165,11 +192,31 @@ class ProductionCheckTest {
     boolean hasKafka = true;
     int recoveryKeys = 1;
     int witnesses = 1;
-    int level = 16;
+    int level = Feature.highestLevel();
 
     Cluster() {
       allow("ann", "example.org/ann", Permission.APPROVE_PROPOSAL);
       allow("bob", "example.org/bob", Permission.APPROVE_PROPOSAL);
+      placement().voters().forEach(node -> report(node, "a"));
+    }
+
+    Cluster report(String node, String... cas) {
+      keys =
+          keys.with(
+              new MemberTrust(
+                  node,
+                  new Principal("spiffe://example.org/node/" + node),
+                  Stream.of(cas).map(ca -> new TrustedKey(TrustKind.CLIENT_CA, ca)).toList(),
+                  new CertificateKeys(List.of(node), NOW)),
+              placement().membership(),
+              retired);
+      return this;
+    }
+
+    void retire(TrustKind kind, String key) {
+      retired =
+          retired.with(
+              new Retirement(kind, key, "", null, NOW, new Principal("spiffe://example.org/ann")));
     }
 
     void allow(String id, String who, Permission permission) {
@@ -233,8 +280,37 @@ class ProductionCheckTest {
     }
 
     @Override
-    public List<String> warnings() {
+    public SortedMap<String, String> warnings() {
       return warnings;
+    }
+
+    @Override
+    public SortedMap<String, String> unreadyMembers() {
+      return unready;
+    }
+
+    @Override
+    public SortedMap<String, Instant> overdueCertificates() {
+      return overdue;
+    }
+
+    @Override
+    public Instant unpublishedSince() {
+      return unpublishedSince;
+    }
+
+    @Override
+    public TrustRules trust() {
+      return new TrustRules(keys, retired, placement().membership());
+    }
+
+    @Override
+    public List<ProductionFacts.Drill> drills() {
+      return drillAt == null
+          ? List.of()
+          : List.of(
+              new ProductionFacts.Drill(drillAt, true, drillKey),
+              new ProductionFacts.Drill(drillAt, !hasFailedDrill, drillKey));
     }
 
     @Override
@@ -258,7 +334,7 @@ class ProductionCheckTest {
 
     @Override
     public Features features() {
-      return new Features(level, new TreeMap<>(Map.of("node-0", 16)));
+      return new Features(level, new TreeMap<>(Map.of("node-0", Feature.highestLevel())));
     }
 
     @Override

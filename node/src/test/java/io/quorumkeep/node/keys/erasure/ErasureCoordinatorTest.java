@@ -136,7 +136,8 @@ class ErasureCoordinatorTest {
             () -> facts,
             epochs,
             () -> 0,
-            () -> null));
+            () -> null,
+            () -> true));
   }
 
   private static final class NoLog implements ReplicatedLog {

@@ -4,6 +4,7 @@ package io.quorumkeep.node.state.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.api.operations.TimeMessages;
 import io.quorumkeep.node.domain.Digest;
@@ -130,7 +131,7 @@ class LoginsInLogTest {
   @Test
   @Tag("slow")
   void givenAsManyCredentialsAsMayBe_whenOneMoreIsAskedFor_thenRefusedAlsoAfterAStart() {
-    begin(LEVEL);
+    begin(Feature.highestLevel());
     replica.apply(
         IntStream.range(0, CredentialRules.MAX_CREDENTIALS)
             .mapToObj(number -> creation("c" + number))
@@ -143,6 +144,18 @@ class LoginsInLogTest {
     assertThat(replica.state().credentials("c1", 2))
         .extracting(Credential::id)
         .containsExactly("c10", "c100");
+    replica.apply(
+        requests.of(
+            Requests.ADMIN,
+            ApiRequests.logged(
+                TextRequests.parse(
+                    "CreateGrant grant_id: 'a' role: 'roles/administrator' resource: '*'"
+                        + " effect: EFFECT_ALLOW principal: '"
+                        + Requests.APP.uri()
+                        + "'"),
+                Settled.NOTHING)));
+    assertThat(replica.one(requests.of(Requests.APP, creation("other").body())).rejection())
+        .isNull();
   }
 
   @Test

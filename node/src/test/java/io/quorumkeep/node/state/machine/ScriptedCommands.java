@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumkeep.node.api.ApiRequests;
 import io.quorumkeep.node.domain.Account;
+import io.quorumkeep.node.domain.CertificateKeys;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Login;
@@ -52,12 +53,23 @@ final class ScriptedCommands {
     callers.put("admin", new Origin(ADMIN, ""));
     callers.put("approver", new Origin(APPROVER, ""));
     callers.put("app", new Origin(APP, "").with(certificate));
+    callers.put("certified", certified("a", 1));
+    callers.put("renewed", certified("b", 2));
     callers.put("workload", new Origin(APP, "", "vault", "X25519", jwt));
     callers.put(
         "kmip",
         new Origin(new Principal("spiffe://example.org/kmip/" + KEY.namespace() + "/db"), ""));
     callers.put("stranger", new Origin(new Principal("spiffe://example.org/kmip/other/db"), ""));
     callers.put("aws", new Origin(ADMIN, "", "aws", "", null));
+  }
+
+  private static Origin certified(String digit, int issued) {
+    return new Origin(APP, "")
+        .with(
+            Login.ofCertificate(END_OF_LOGINS)
+                .withCertificate(
+                    new CertificateKeys(
+                        List.of(digit.repeat(32), "c".repeat(32)), Instant.ofEpochSecond(issued))));
   }
 
   /** Parses a caller's name and its request. New material is for {@code nextVersion}. */

@@ -19,7 +19,6 @@ class RowKindTest {
       List.of(
           "MERKLE_SUBTREES",
           "KEPT_RECORDS",
-          "CREDENTIALS",
           "ALIASES",
           "ROLES",
           "WAITING_VERSIONS",

@@ -84,6 +84,7 @@ import io.quorumkeep.v1.ListProposalsRequest;
 import io.quorumkeep.v1.ListRecipientsRequest;
 import io.quorumkeep.v1.ListRolesRequest;
 import io.quorumkeep.v1.ListTokensRequest;
+import io.quorumkeep.v1.ListTrustRequest;
 import io.quorumkeep.v1.Moment;
 import io.quorumkeep.v1.Permission;
 import io.quorumkeep.v1.ProlongCredentialRequest;
@@ -97,7 +98,9 @@ import io.quorumkeep.v1.RecordDrillRequest;
 import io.quorumkeep.v1.RecordRootKeyRequest;
 import io.quorumkeep.v1.RemoveMemberRequest;
 import io.quorumkeep.v1.RenewTokenRequest;
+import io.quorumkeep.v1.RetireTrustedKeyRequest;
 import io.quorumkeep.v1.RetrieveKeyRequest;
+import io.quorumkeep.v1.RevokeCertificateRequest;
 import io.quorumkeep.v1.RevokeCredentialRequest;
 import io.quorumkeep.v1.RevokeGrantRequest;
 import io.quorumkeep.v1.RevokeKeyRequest;
@@ -203,6 +206,16 @@ public final class ApiMethods {
     requests.put("TransferLeadership", TransferLeadershipRequest.getDefaultInstance());
     requests.put("LiftSeal", LiftSealRequest.getDefaultInstance());
     requests.put("AcceptLoss", AcceptLossRequest.getDefaultInstance());
+    requests.put("ListTrust", ListTrustRequest.getDefaultInstance());
+    requests.put(
+        "RevokeCertificate",
+        RevokeCertificateRequest.newBuilder()
+            .setPrincipal("spiffe://a/b")
+            .setFingerprint("a".repeat(32))
+            .build());
+    requests.put(
+        "RetireTrustedKey",
+        RetireTrustedKeyRequest.newBuilder().setFingerprint("c".repeat(32)).build());
     requests.put("CheckCluster", CheckClusterRequest.getDefaultInstance());
     requests.put(
         "AcceptGap",

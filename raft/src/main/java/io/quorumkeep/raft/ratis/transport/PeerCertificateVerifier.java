@@ -2,6 +2,7 @@
 package io.quorumkeep.raft.ratis.transport;
 
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.tls.CertificatePath;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
@@ -9,6 +10,10 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +27,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerCertificateVerifier extends X509ExtendedTrustManager {
   private static final int URI_NAME = 6;
+  private static final int MAX_SERVERS = 1_000;
 
   private volatile X509ExtendedTrustManager clusterCa;
   private final String prefix;
   private final RaftMembership members;
+  private final BiPredicate<String, CertificatePath> revocations;
+
+  /** Whom this node has connected to. TLS does not tell when such a connection ends. */
+  private final Set<Map.Entry<String, CertificatePath>> servers = ConcurrentHashMap.newKeySet();
 
   PeerCertificateVerifier(
-      X509ExtendedTrustManager clusterCa, String trustDomain, RaftMembership members) {
+      X509ExtendedTrustManager clusterCa,
+      String trustDomain,
+      RaftMembership members,
+      BiPredicate<String, CertificatePath> revocations) {
+    this.revocations = revocations;
     this.clusterCa = clusterCa;
     this.prefix = "spiffe://" + trustDomain + "/node/";
     this.members = members;
@@ -114,6 +128,24 @@ public final class PeerCertificateVerifier extends X509ExtendedTrustManager {
     if (!members.contains(id)) {
       throw new CertificateException(id + " is not a member");
     }
+    CertificatePath path = pathOf(chain);
+    if (revocations.test(prefix + id.value(), path)) {
+      throw new CertificateException("the certificate of " + id + " is revoked");
+    }
+    servers.add(Map.entry(prefix + id.value(), path));
+  }
+
+  /** Replaces this node's connections if one of them may lead to a revoked certificate. */
+  public void dropRevoked(Runnable reconnect) {
+    if (servers.size() > MAX_SERVERS
+        || servers.stream().anyMatch(each -> revocations.test(each.getKey(), each.getValue()))) {
+      servers.clear();
+      reconnect.run();
+    }
+  }
+
+  private CertificatePath pathOf(X509Certificate[] chain) {
+    return CertificatePath.of(List.of(chain), List.of(clusterCa.getAcceptedIssuers()));
   }
 
   private static List<String> uris(X509Certificate certificate) throws CertificateParsingException {
@@ -133,11 +165,15 @@ public final class PeerCertificateVerifier extends X509ExtendedTrustManager {
   public final class Caller {
     private final PeerId id;
     private final X509Certificate[] chain;
+    private final String principal;
+    private final CertificatePath path;
     private volatile @Nullable X509ExtendedTrustManager trustedBy;
 
     private Caller(PeerId id, X509Certificate... chain) {
       this.id = id;
       this.chain = chain;
+      this.principal = prefix + id.value();
+      this.path = pathOf(chain);
     }
 
     public PeerId id() {
@@ -150,8 +186,9 @@ public final class PeerCertificateVerifier extends X509ExtendedTrustManager {
     }
 
     /**
-     * Whether its CA is trusted now. A certificate that ends stays good for its connections:
-     * members often have theirs from the same day, and would all lose each other in one moment.
+     * Whether its CA is trusted now, and it is not revoked. A certificate that ends stays good for
+     * its connections: members often have theirs from the same day, and would all lose each other
+     * in one moment.
      */
     public boolean isTrusted() {
       X509ExtendedTrustManager now = clusterCa;
@@ -163,7 +200,7 @@ public final class PeerCertificateVerifier extends X509ExtendedTrustManager {
         }
         trustedBy = now;
       }
-      return true;
+      return !revocations.test(principal, path);
     }
   }
 }

@@ -97,7 +97,7 @@ public final class PeerConnectionWatchdog implements Runnable {
         if (now - missed.computeIfAbsent(member, id -> now) > timeoutNanos) {
           missed.put(member, now);
           reconnected.add(member);
-          reconnect(member);
+          reconnect(division, member);
         }
       }
       reconnectStalled(silent);
@@ -111,7 +111,7 @@ public final class PeerConnectionWatchdog implements Runnable {
     behind.keySet().removeAll(silent);
     for (RaftPeerId follower : stalled.poll(behind, System.nanoTime())) {
       LOG.warn("{} answers heartbeats but acknowledges no entries; reconnecting", follower);
-      reconnect(follower);
+      reconnect(division, follower);
     }
   }
 
@@ -132,7 +132,7 @@ public final class PeerConnectionWatchdog implements Runnable {
             .collect(Collectors.toSet());
   }
 
-  private void reconnect(RaftPeerId member) throws IOException {
+  public static void reconnect(RaftServer.Division division, RaftPeerId member) throws IOException {
     if (division.getRaftServer().getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc) {
       // Ratis would first wait for calls in flight, which nobody answers.
       channels(rpc, member).forEach(ManagedChannel::shutdownNow);

@@ -3,6 +3,7 @@ package io.quorumkeep.raft.ratis.transport;
 
 import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.config.PeerTls;
+import io.quorumkeep.tls.CertificatePath;
 import io.quorumkeep.tls.HandshakeCounts;
 import io.quorumkeep.tls.KeyExchange;
 import io.quorumkeep.tls.TlsIdentity;
@@ -13,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.BiPredicate;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -41,12 +43,17 @@ public final class PeerCredentials implements AutoCloseable {
   private @Nullable SslContext client;
 
   /** Throws {@link IllegalArgumentException} that says which file cannot be used, and why. */
-  public PeerCredentials(PeerTls tls, PeerId self, RaftMembership members) {
+  public PeerCredentials(
+      PeerTls tls,
+      PeerId self,
+      RaftMembership members,
+      BiPredicate<String, CertificatePath> revocations) {
     this.self = self;
     this.renewal = new TlsRenewal("peer plane", tls.files());
     TlsIdentity first = renewal.current();
     this.certificates =
-        new PeerCertificateVerifier(trusting(first.authorities()), tls.trustDomain(), members);
+        new PeerCertificateVerifier(
+            trusting(first.authorities()), tls.trustDomain(), members, revocations);
     show(first);
   }
 

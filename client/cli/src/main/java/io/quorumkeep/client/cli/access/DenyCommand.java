@@ -2,6 +2,7 @@
 package io.quorumkeep.client.cli.access;
 
 import io.quorumkeep.client.QuorumkeepException;
+import io.quorumkeep.client.cli.args.CommonHelp;
 import io.quorumkeep.client.cli.command.CliCommand;
 import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
@@ -30,6 +31,7 @@ final class DenyCommand {
             "It creates one deny of all permissions on *, which apply never prunes. Revoke that"
                 + " grant to undo it.")
         .argument("PRINCIPAL", "A SPIFFE ID, whose path may end with /*; or group:ISSUER/GROUP.")
+        .flag("--reason", "TEXT", CommonHelp.WHY)
         .does(DenyCommand::run);
   }
 
@@ -39,6 +41,7 @@ final class DenyCommand {
         CreateGrantRequest.newBuilder()
             .setGrantId(grantId(principal))
             .setPrincipal(principal)
+            .setReason(invocation.text("--reason").orElse(""))
             .setResource("*")
             .setEffect(Effect.EFFECT_DENY);
     int level = featureLevel(invocation);

@@ -37,6 +37,7 @@ final class BackupDrillCommand {
 
   private final CommandContext invocation;
   private final boolean records;
+  private String recoveryKey = "";
   private final Instant began = Instant.now().truncatedTo(ChronoUnit.MILLIS);
   private final long beganNanos = System.nanoTime();
 
@@ -78,7 +79,12 @@ final class BackupDrillCommand {
     String clusterId = cluster.getClusterId();
     BackupDrill.Result result;
     try {
-      result = drill.run(backup, keys -> unseal(key, keys), parent, invocation::message);
+      result =
+          drill.run(
+              backup,
+              keys -> unseal(key, keys, cluster.getFeatureLevel()),
+              parent,
+              invocation::message);
     } catch (BackupException | RecoveryException | IOException | UncheckedIOException e) {
       invocation.message("error: the drill failed: " + e.getMessage());
       boolean withdraws =
@@ -122,7 +128,10 @@ final class BackupDrillCommand {
     }
   }
 
-  private static byte[] unseal(RecoveryKey key, byte[] keys) {
+  private byte[] unseal(RecoveryKey key, byte[] keys, int level) {
+    if (Feature.DRILLED_RECOVERY_KEYS.isEnabledAt(level)) {
+      key.namesIn(keys).forEach(name -> recoveryKey = name);
+    }
     try (OpenedBackupKeys opened = key.openBackup(keys)) {
       return opened.mapPayload(byte[]::clone);
     }
@@ -146,6 +155,7 @@ final class BackupDrillCommand {
         RecordDrillRequest.newBuilder()
             .setExercise(line("backup drill of " + invocation.argument(0), MAX_EXERCISE))
             .setOutcome(outcome)
+            .setRecoveryKey(recoveryKey)
             .setDamagedArchiveId(damagedArchiveId)
             .setStartTime(Times.timestamp(began))
             .setDuration(Times.duration(took))

@@ -10,10 +10,10 @@ import java.util.List;
 import org.bouncycastle.asn1.x509.GeneralName;
 
 /** Reads the one URI name of a certificate, as the nodes do. */
-final class CertificatePrincipal {
+public final class CertificatePrincipal {
   private CertificatePrincipal() {}
 
-  static String of(Path file) {
+  public static String of(Path file) {
     Collection<List<?>> names;
     try {
       names = Pem.certificates("the certificate", file).get(0).getSubjectAlternativeNames();

@@ -116,7 +116,11 @@ enum ErrorHints {
       "revoke those that have expired; 'quorumkeep credential list' shows them",
       "TOO_MANY_CREDENTIALS"),
   TOKEN_ID("check the ID; an expired token does not need to be revoked", "TOKEN_NOT_FOUND"),
-  NEW_LOGIN("log in again, or ask for a new credential", "LOGIN_ENDED"),
+  TRUST(
+      "follow docs/operations/procedures.md; 'quorumkeep trust list' shows what is in use",
+      "RETIREMENT_REFUSED",
+      "RETIRED_KEY_CONFIGURED"),
+  NEW_LOGIN("log in again, or ask for a new certificate or credential", "LOGIN_ENDED"),
   SECOND_ADMINISTRATOR(
       "first grant create-grant or approve-proposal for the resource '*' to another principal",
       "LAST_ADMINISTRATOR"),
