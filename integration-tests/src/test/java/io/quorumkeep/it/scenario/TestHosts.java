@@ -71,7 +71,10 @@ final class TestHosts implements AutoCloseable {
       usePackage(bin, Path.of(PACKAGE).toAbsolutePath());
     }
     script(bin.resolve("chgrp"), "true");
-    script(bin.resolve("systemctl"), "[ \"$1\" != enable ] || echo \"$3\" >\"$DPKG_ROOT/enabled\"");
+    script(bin.resolve("sleep"), "true");
+    script(
+        bin.resolve("systemctl"),
+        "case $1 in enable) echo \"$3\" >\"$DPKG_ROOT/enabled\" ;; show) echo running ;; esac");
     environment.putAll(
         Map.of(
             "PATH", bin + ":" + System.getenv("PATH"),
@@ -208,7 +211,10 @@ final class TestHosts implements AutoCloseable {
                   "127.0.0.1:" + Ports.free(1).get(0))
               : Map.of();
       nodeEnvironments.put(host, own);
-      String settings = service.endsWith("follow") ? "set -a; . " + defaults + "; " : "";
+      String settings =
+          service.endsWith("follow")
+              ? "set -a; . " + defaults + "; . " + etc(host).resolve("backup-follow.env") + "; "
+              : "";
       start(
           host + " " + service,
           settings
