@@ -58,7 +58,7 @@ plan_release() {
   plan_part all
   plan_jobs release alone members "explore 60" ceph stores "seeds 10000" "seeds 10000 --disaster" "tool fuzz" "storm 60" \
     "tool chaos "{failover,members,sites,archive,age} "tool siem "{recipes,opensearch,syslog-ng} \
-    "tool release" "tool release-check" released_package "tool control-plane" "tool fresh"{," --maven"} \
+    "tool release" "tool release-check" released_package "tool second-year" "tool control-plane" "tool fresh"{," --maven"} \
     all_on_newest_jdk mutants
 }
 
