@@ -32,7 +32,7 @@ upgrade() {
   cp "$(package_of "$root")" "$share/new.deb"
   for host in $(nodes) witness admin; do on "$host" "$apt"; done
   has_gap upgrade
-  admin quorumkeep cluster upgrade finalize --yes
+  admin quorumkeep cluster upgrade finalize
   is_clean
   holder_leaves
   renewal

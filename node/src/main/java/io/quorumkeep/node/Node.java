@@ -38,7 +38,6 @@ import io.quorumkeep.node.server.observability.AuditMetrics;
 import io.quorumkeep.node.server.observability.HealthCheck;
 import io.quorumkeep.node.server.observability.Metrics;
 import io.quorumkeep.node.server.observability.ReadinessChecks;
-import io.quorumkeep.node.server.observability.SystemdNotifier;
 import io.quorumkeep.node.server.setup.AuditExportRunner;
 import io.quorumkeep.node.server.setup.AuditTrailEvidence;
 import io.quorumkeep.node.server.setup.AuditTrailSources;
@@ -56,6 +55,7 @@ import io.quorumkeep.node.server.setup.ReplicaPorts;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.server.setup.ResourceStack;
 import io.quorumkeep.node.server.setup.RootOfTrust;
+import io.quorumkeep.node.server.setup.SystemdNotifier;
 import io.quorumkeep.node.state.commit.AuditBacklogLimit;
 import io.quorumkeep.node.state.commit.BootstrapAdmission;
 import io.quorumkeep.node.state.machine.AuditRetention;
@@ -298,6 +298,7 @@ public final class Node implements AutoCloseable {
     if (!Boolean.getBoolean(BackgroundSelfTest.ON_DEMAND)) {
       resources.add(BackgroundSelfTest.start(algorithms));
     }
+    ready.add(HealthCheck.warning("root-key", () -> root.differenceTo(keyring.rootKeyProviders())));
     monitorKms(config, root, keyring, started);
     return started;
   }

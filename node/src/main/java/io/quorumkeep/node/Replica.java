@@ -3,12 +3,12 @@ package io.quorumkeep.node;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.node.api.ApiGateway;
+import io.quorumkeep.node.api.CallerCertificates;
 import io.quorumkeep.node.api.CryptoDispatcher;
 import io.quorumkeep.node.api.KeyHandleProvider;
 import io.quorumkeep.node.api.LeaseChecker;
 import io.quorumkeep.node.api.OperationDispatcher;
 import io.quorumkeep.node.api.PayloadLimits;
-import io.quorumkeep.node.api.auth.CallerCertificates;
 import io.quorumkeep.node.api.auth.LoginVerifier;
 import io.quorumkeep.node.audit.checkpoint.AuditCheckpointer;
 import io.quorumkeep.node.audit.checkpoint.RollbackDetector;
@@ -195,7 +195,8 @@ public final class Replica implements AutoCloseable {
     this.sealing = SealArea.of(factory, members);
     this.formation = FormationArea.of(factory, members, this::raft);
     this.trust = factory.newTrustReporter();
-    this.callers = new CallerCertificates(() -> stateMachine.trust().retired(), new SystemTime());
+    this.callers =
+        new CallerCertificates(() -> stateMachine.trust().retired(), new SystemTime()::now);
     this.checkpoints = CheckpointArea.of(factory);
     KeyLifecycleArea lifecycle =
         new KeyLifecycleArea(

@@ -3,7 +3,6 @@ package io.quorumkeep.node.api;
 
 import com.google.protobuf.Message;
 import io.quorumkeep.common.CompletionExceptions;
-import io.quorumkeep.node.api.auth.CallerCertificates;
 import io.quorumkeep.node.api.operations.CanonicalMessages;
 import io.quorumkeep.node.api.operations.ErrorCatalog;
 import io.quorumkeep.node.api.operations.ExtendedNamesCheck;

@@ -2,6 +2,7 @@
 package io.quorumkeep.node.domain.production;
 
 import io.quorumkeep.common.Feature;
+import io.quorumkeep.node.domain.offsite.OffsiteMark;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.trust.Retirement;
 import io.quorumkeep.node.domain.trust.TrustKind;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -93,7 +95,7 @@ public final class ProductionCheck {
               ? gapsOr(safeguard, new TrustCheck(facts.trust()).findings(), "the members agree")
               : List.of(Finding.unknown(safeguard, "finalize the upgrade to compare the members"));
       case OFFSITE -> offsite();
-      case BACKUP -> recent(safeguard, facts.offsite().lastBackupAt(), MAX_BACKUP_AGE);
+      case BACKUP -> backup();
       case DRILL -> drill();
       case AUDIT_EXPORT -> auditExport();
       case WITNESSES -> witnesses();
@@ -146,6 +148,26 @@ public final class ProductionCheck {
     return last == null
         ? one(safeguard, false, "none is on record")
         : one(safeguard, !now.isAfter(last.plus(maxAge)), "the last was at " + last);
+  }
+
+  /** The log sees every backup begin, but only an archiver confirms that one is stored. */
+  private List<Finding> backup() {
+    OffsiteState state = facts.offsite();
+    Instant stored =
+        state.archives().stream()
+            .map(OffsiteMark::archive)
+            .filter(each -> each.baseIndex() > 0 && each.problem(state.recoveryKeys()) == null)
+            .map(each -> facts.timeAt(each.baseIndex()))
+            .filter(Objects::nonNull)
+            .max(Instant::compareTo)
+            .orElse(null);
+    Instant began = state.lastBackupAt();
+    if (stored == null && began != null && !now.isAfter(began.plus(MAX_BACKUP_AGE))) {
+      return List.of(
+          Finding.unknown(
+              Safeguard.BACKUP, "one began at " + began + "; check that it was stored"));
+    }
+    return recent(Safeguard.BACKUP, stored == null ? began : stored, MAX_BACKUP_AGE);
   }
 
   private List<Finding> drill() {

@@ -39,6 +39,9 @@ public interface ProductionFacts {
   /** The time of the oldest audit record that is not published; null if there is none. */
   @Nullable Instant unpublishedSince();
 
+  /** When the last audit record up to a log index was written; null if that has been purged. */
+  @Nullable Instant timeAt(long index);
+
   TrustRules trust();
 
   /** The oldest first. */

@@ -21,7 +21,11 @@ public final class Retirements {
   private final boolean hasClientCa;
 
   /** Of two with one ID, the later counts. */
-  public Retirements(List<Retirement> all) {
+  public static Retirements of(List<Retirement> all) {
+    return new Retirements(all);
+  }
+
+  private Retirements(List<Retirement> all) {
     for (Retirement each : all) {
       byId.put(each.id(), each);
       principals.add(each.principal());
@@ -42,7 +46,7 @@ public final class Retirements {
   }
 
   public Retirements with(Retirement added) {
-    return new Retirements(Stream.concat(byId.values().stream(), Stream.of(added)).toList());
+    return Retirements.of(Stream.concat(byId.values().stream(), Stream.of(added)).toList());
   }
 
   /** Whether a request goes back to a revoked certificate. A node's own requests have no source. */

@@ -284,7 +284,8 @@ public final class RootSeal implements Seal {
     }
   }
 
-  private List<String> names() {
+  /** Of the configured providers. */
+  public List<String> names() {
     return providers.stream().map(Provider::name).toList();
   }
 

@@ -78,6 +78,24 @@ record StoredProductionFacts(
   }
 
   @Override
+  public @Nullable Instant timeAt(long index) {
+    AuditRecord last = null;
+    long low = 1;
+    long high = state.cluster().auditHead().sequence();
+    while (low <= high) {
+      long middle = (low + high) / 2;
+      AuditRecord record = AuditRows.find(rows, middle);
+      if (record == null || record.raftIndex() <= index) {
+        last = record;
+        low = middle + 1;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return last == null ? null : Instant.ofEpochMilli(last.timeMs());
+  }
+
+  @Override
   public TrustRules trust() {
     return new TrustRules(state.trustedKeys(), state.retirements(), state.membership());
   }

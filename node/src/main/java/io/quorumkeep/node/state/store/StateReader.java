@@ -237,7 +237,7 @@ public final class StateReader implements LoginLookup {
   }
 
   public Retirements retirements() {
-    return new Retirements(
+    return Retirements.of(
         following(
             RowKeys.retirement(""), StorageCodec.RETIREMENT, each -> true, Integer.MAX_VALUE));
   }

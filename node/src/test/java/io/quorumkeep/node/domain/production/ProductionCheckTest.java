@@ -64,7 +64,7 @@ class ProductionCheckTest {
           opens("offsite", cluster -> cluster.confirmedAt = NOW.minusSeconds(61)),
           opens("offsite", cluster -> cluster.waiverEnd = NOW.plusSeconds(1)),
           opens("offsite", cluster -> cluster.isArchiveLocal = true),
-          opens("backup", cluster -> cluster.backupAt = NOW.minus(Duration.ofDays(3))),
+          opens("backup", cluster -> cluster.baseAt = NOW.minus(Duration.ofDays(3))),
           opens("drill", cluster -> cluster.drillAt = null),
           opens("drill", cluster -> cluster.drillAt = NOW.minus(Duration.ofDays(91))),
           opens("audit-export", cluster -> cluster.hasKafka = false),
@@ -120,6 +120,14 @@ class ProductionCheckTest {
   }
 
   @Test
+  void givenBackupThatOnlyBegan_whenChecked_thenItIsUnknown() {
+    Cluster cluster = new Cluster();
+    cluster.baseAt = null;
+
+    assertThat(cluster.findings(Finding.State.UNKNOWN)).contains("backup");
+  }
+
+  @Test
   void givenAnAcceptance_whenItEndsOrAnotherGapOpens_thenItDoesNotCoverThat() {
     Cluster cluster = new Cluster();
     cluster.withoutApprovals.addAll(List.of("pay", "hr", "web"));
@@ -170,7 +178,7 @@ class ProductionCheckTest {
     final SortedMap<String, String> unready = new TreeMap<>();
     final SortedMap<String, Instant> overdue = new TreeMap<>();
     TrustedKeySet keys = TrustedKeySet.NONE;
-    Retirements retired = new Retirements(List.of());
+    Retirements retired = Retirements.of(List.of());
     Instant unpublishedSince = NOW.minusSeconds(59);
     String drillKey = "";
     boolean hasFailedDrill;
@@ -182,7 +190,7 @@ class ProductionCheckTest {
     List<String> zones = List.of("a", "b", "c");
     OffsitePolicy policy = new OffsitePolicy(List.of("archives/main"), 1);
     Instant confirmedAt = NOW;
-    Instant backupAt = NOW;
+    @Nullable Instant baseAt = NOW;
     @Nullable Instant drillAt = NOW;
     Instant waiverEnd = NOW.minusSeconds(1);
     boolean hasPassphrase;
@@ -300,6 +308,11 @@ class ProductionCheckTest {
     }
 
     @Override
+    public @Nullable Instant timeAt(long index) {
+      return baseAt;
+    }
+
+    @Override
     public TrustRules trust() {
       return new TrustRules(keys, retired, placement().membership());
     }
@@ -347,7 +360,7 @@ class ProductionCheckTest {
           List.of(mark),
           OffsiteState.NONE.backlog(),
           waiverEnd,
-          backupAt,
+          NOW,
           drillAt,
           List.of(),
           RecoveryKeys.NONE);

@@ -32,7 +32,7 @@ class TrustRulesTest {
   private List<String> running = NODES;
   private Membership members = Membership.EMPTY;
   private TrustedKeySet keys = TrustedKeySet.NONE;
-  private Retirements retired = new Retirements(List.of());
+  private Retirements retired = Retirements.of(List.of());
 
   @BeforeEach
   void form() {
@@ -120,7 +120,7 @@ class TrustRulesTest {
   @Test
   void givenCallerAtItsLimit_whenAnotherRevokes_thenOnlyThatHasRoom() {
     retired =
-        new Retirements(
+        Retirements.of(
             IntStream.range(0, TrustRules.MAX_BY_ONE)
                 .mapToObj(
                     i ->

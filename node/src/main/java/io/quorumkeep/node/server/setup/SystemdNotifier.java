@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.node.server.observability;
+package io.quorumkeep.node.server.setup;
 
 import io.quorumkeep.node.runtime.time.PollingLoop;
 import io.quorumkeep.node.runtime.time.ThreadScheduler;

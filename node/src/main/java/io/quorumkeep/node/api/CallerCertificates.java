@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.node.api.auth;
+package io.quorumkeep.node.api;
 
 import io.quorumkeep.node.domain.CertificateKeys;
 import io.quorumkeep.node.domain.Login;
 import io.quorumkeep.node.domain.Origin;
 import io.quorumkeep.node.domain.production.ProductionCheck;
 import io.quorumkeep.node.domain.trust.Retirements;
-import io.quorumkeep.node.runtime.time.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -29,13 +28,13 @@ public final class CallerCertificates {
   private static final Duration REPLACED_AFTER = Duration.ofMinutes(1);
 
   private final Supplier<Retirements> retired;
-  private final TimeSource time;
+  private final Supplier<Instant> time;
   private final Map<String, Seen> expiring = new ConcurrentHashMap<>();
 
   private record Seen(Instant end, Instant at) {}
 
   /** {@code time} is the clock of TLS, even on a test node whose own is advanced. */
-  public CallerCertificates(Supplier<Retirements> retired, TimeSource time) {
+  public CallerCertificates(Supplier<Retirements> retired, Supplier<Instant> time) {
     this.retired = retired;
     this.time = time;
   }
@@ -49,7 +48,7 @@ public final class CallerCertificates {
   public boolean shouldReconnect(Origin caller) {
     Login login = caller.login();
     Instant end = login == null ? null : login.end();
-    return isRevoked(caller) || (end != null && time.now().plus(RECONNECT_MARGIN).isAfter(end));
+    return isRevoked(caller) || (end != null && time.get().plus(RECONNECT_MARGIN).isAfter(end));
   }
 
   /** Notes a request, and tells whether the certificate of its connection has expired. */
@@ -60,7 +59,7 @@ public final class CallerCertificates {
       return false;
     }
     Instant end = Objects.requireNonNull(login.end());
-    Instant now = time.now();
+    Instant now = time.get();
     String principal = caller.principal().uri();
     if (ProductionCheck.isRenewalOverdue(keys.issuedAt(), end, now)) {
       if ((expiring.size() < MAX_EXPIRING || expiring.containsKey(principal))
@@ -76,7 +75,7 @@ public final class CallerCertificates {
 
   /** The ends of the certificates that recent callers should have renewed, by principal. */
   public SortedMap<String, Instant> expiring() {
-    expiring.values().removeIf(seen -> time.now().isAfter(seen.at().plus(REMEMBERED)));
+    expiring.values().removeIf(seen -> time.get().isAfter(seen.at().plus(REMEMBERED)));
     SortedMap<String, Instant> ends = new TreeMap<>();
     expiring.forEach((principal, seen) -> ends.put(principal, seen.end()));
     return ends;

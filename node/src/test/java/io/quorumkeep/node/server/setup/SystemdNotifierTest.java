@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.node.server.observability;
+package io.quorumkeep.node.server.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

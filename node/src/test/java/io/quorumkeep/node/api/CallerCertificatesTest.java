@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.node.api.auth;
+package io.quorumkeep.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class CallerCertificatesTest {
   private final AdjustableTime time = new AdjustableTime();
   private final CallerCertificates certificates =
-      new CallerCertificates(() -> new Retirements(List.of()), time);
+      new CallerCertificates(() -> Retirements.of(List.of()), time::now);
 
   @Test
   void givenOpenConnection_whenItsCertificateHasExpired_thenItsRequestIsRefused() {
