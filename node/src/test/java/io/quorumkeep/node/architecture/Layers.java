@@ -64,8 +64,12 @@ record Layers(String root) {
             "keys.seal",
             "crypto"));
     MAY_USE.put(
+        "cluster.trust",
+        List.of("state.machine", "state.commit", "runtime.time", "domain", "keys.seal", "crypto"));
+    MAY_USE.put(
         "cluster.backup",
         List.of(
+            "cluster.trust",
             "state.machine",
             "state.digest",
             "state.commit",
