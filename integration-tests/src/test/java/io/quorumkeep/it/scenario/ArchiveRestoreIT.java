@@ -98,6 +98,9 @@ class ArchiveRestoreIT {
             restore(node, "--recovery-key=" + cluster.recoveryKey(), "--cluster-name=stolen")
                 .output())
         .contains("encrypted for other recovery keys");
+    assertThat(restore(cluster.successor("outdated"), shares()).output())
+        .contains("the retired recovery key")
+        .doesNotContain("archive is closed");
     assertHoleLosesNoName(segment);
     assertThat(rehearse("stale", "--trail=" + trail).output()).contains("accept-loss", "skips");
 
@@ -139,11 +142,7 @@ class ArchiveRestoreIT {
     Path keys = directory.resolve("recovery");
     succeed("recovery-key", "init", "--shares=3", "--threshold=2", "--out=" + keys);
     node.stop();
-    Files.writeString(
-        node.config(),
-        Files.readString(node.config())
-            .replace("../pki/recovery.pem", keys.resolve("recovery.pem").toString()));
-    node.start();
+    withNewRecoveryKey(node).start();
     LocalCluster.awaitReady(node);
 
     awaitErasures(1);
@@ -151,6 +150,14 @@ class ArchiveRestoreIT {
     assertThat(CommandRun.ofClient(cluster, "cluster", "status").output())
         .contains("archives/main opens with " + current, archive + ", on a local disk")
         .doesNotContain(old, "none lost");
+  }
+
+  private NodeProcess withNewRecoveryKey(NodeProcess any) throws IOException {
+    Files.writeString(
+        any.config(),
+        Files.readString(any.config())
+            .replace("../pki/recovery.pem", directory.resolve("recovery/recovery.pem").toString()));
+    return any;
   }
 
   private void assertHoleLosesNoName(long segment) throws IOException {
@@ -233,7 +240,7 @@ class ArchiveRestoreIT {
   private CommandRun rehearse(String name, String... flags) throws IOException {
     List<String> all = new ArrayList<>(List.of(flags));
     all.add("--no-fence");
-    return restore(cluster.successor(name), shares(all.toArray(String[]::new)));
+    return restore(withNewRecoveryKey(cluster.successor(name)), shares(all.toArray(String[]::new)));
   }
 
   private String[] shares(String... flags) {
