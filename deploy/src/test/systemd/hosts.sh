@@ -35,8 +35,8 @@ create_hosts() { # PACKAGE
   [ ! -e "$lab/pid" ] || die "another run has hosts in $lab"
   rm -rf "$lab" && mkdir -p "$share"
   cp -a "$work/base" "$lab/image"
-  cp "$1" "$lab/image/root/quorumkeep.deb"
-  in_root "$lab/image" apt-get install -y /root/quorumkeep.deb >"$work/install.log" 2>&1
+  cp "$1" "$lab/image/opt/quorumkeep.deb"
+  in_root "$lab/image" apt-get install -y /opt/quorumkeep.deb >"$work/install.log" 2>&1
   # shellcheck disable=SC2016
   setsid -f unshare -n -m sh -c 'echo $$ >"$0" && exec sleep infinity' "$lab/pid" >/dev/null 2>&1
   eventually test -s "$lab/pid"
