@@ -11,6 +11,12 @@ passed_file=$job_folders/passed.txt
 
 folder_of() { printf '%s/%s' "$job_folders" "${1//[ \/]/-}"; }
 
+is_among() { # WORD WORD …
+  local word
+  for word in "${@:2}"; do [ "$word" != "$1" ] || return 0; done
+  return 1
+}
+
 # The kind decides when a job runs, and beside which others:
 #   source    first, because it needs no build, or replaces it
 #   build     next and alone: it builds, and tests what it has built
@@ -19,10 +25,18 @@ folder_of() { printf '%s/%s' "$job_folders" "${1//[ \/]/-}"; }
 #   compute   beside the clusters, at a lower priority
 #   alone     last, and with nothing beside it, because it measures time or needs the whole machine
 plan_jobs() { # PART KIND JOB …
-  local job known
+  local job
   for job in "${@:3}"; do
-    for known in "${job_names[@]}"; do [ "$known" != "$job" ] || continue 2; done
-    job_names+=("$job") job_parts+=("$1") job_kinds+=("$2")
+    is_among "$job" "${job_names[@]}" || job_names+=("$job") job_parts+=("$1") job_kinds+=("$2")
+  done
+}
+
+# Reduces the plan to these jobs. They keep their order in it, because some use what earlier ones have built.
+keep_jobs() { # JOB …
+  local job index
+  for job; do is_among "$job" "${job_names[@]}" || die "there is no job \"$job\"; \"verify release --status\" names them"; done
+  for index in "${!job_names[@]}"; do
+    is_among "${job_names[index]}" "$@" || unset "job_names[index]" "job_parts[index]" "job_kinds[index]"
   done
 }
 

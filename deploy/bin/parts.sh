@@ -61,8 +61,9 @@ plan_part() { # PART
 plan_release() {
   client_tags=" go extra"
   plan_part all
-  plan_jobs release alone members "explore 60" ceph stores "seeds 10000" "seeds 10000 --disaster" "tool fuzz" "storm 60" \
-    "tool chaos "{failover,members,sites,archive,age} "tool siem "{recipes,opensearch,syslog-ng} \
+  plan_jobs release cluster ceph stores "tool siem "{recipes,opensearch,syslog-ng}
+  plan_jobs release alone members "explore 60" "seeds 10000" "seeds 10000 --disaster" "tool fuzz" "storm 60" \
+    "tool chaos "{failover,members,sites,archive,age} \
     "tool release" "tool release-check" released_package "tool second-year" "tool control-plane" "tool fresh"{," --maven"} \
     released_libraries "tool python-client oldest" all_on_newest_jdk mutants
 }
@@ -71,6 +72,5 @@ plan_release() {
 is_job() ( # JOB
   [[ ! $1 =~ ^(scenario\ [A-Za-z]+|mutants\ raft|clients(\ (long|go|extra))*)$ ]] || exit 0
   plan_release
-  for job in "${job_names[@]}"; do [ "$job" != "$1" ] || exit 0; done
-  exit 1
+  is_among "$1" "${job_names[@]}"
 )
