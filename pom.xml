@@ -36,10 +36,10 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- The product's version. A release has it in its Maven coordinates too. In a checkout those do not change,
          because applications that were built against a checkout name them. -->
+    <quorumkeep.version>0.5.0</quorumkeep.version>
     <!-- For PIT. -->
     <mutants>io.quorumkeep.node.domain.*,io.quorumkeep.node.state.machine.*,io.quorumkeep.client.cli.cluster.ErasureCheck*</mutants>
     <mutants.tests>${mutants}</mutants.tests>
-    <quorumkeep.version>0.4.0</quorumkeep.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Most test JVMs end before Java's second compiler pays off, but for code that computes as long as RSA. -->
     <argLine>"@${maven.multiModuleProjectDirectory}/.mvn/test.flags" "@${maven.multiModuleProjectDirectory}/.mvn/test-compiler.flags" "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/test-compiler.json"</argLine>

@@ -24,7 +24,7 @@ import (
 )
 
 // Version is the release of Quorumkeep that this library belongs to.
-const Version = "0.4.0"
+const Version = "0.5.0"
 
 // A Client is safe for concurrent use. It is also the connection for the generated stubs:
 //

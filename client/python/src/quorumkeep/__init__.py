@@ -25,7 +25,7 @@ from ._names import full_name
 from ._settings import Settings
 from ._types import DataKey, Mac, Method, PublicKey, RetrievedKey, Signature, TraceHook
 
-__version__ = "0.4.0"
+__version__ = "0.5.0"
 
 __all__ = [
     "AlreadyExists",
