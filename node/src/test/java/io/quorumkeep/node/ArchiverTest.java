@@ -426,6 +426,78 @@ class ArchiverTest {
     assertThat(ArchiveVerifier.isEndDamaged(archive)).isTrue();
   }
 
+  @Test
+  void givenSegmentDamagedDuringABase_whenThatIsComplete_thenItIsNotAdded() throws IOException {
+    archiver.baseGate = new CompletableFuture<>();
+    node.advance(Duration.ofDays(2));
+    archiver.runUntil(() -> archiver.baseGate.getNumberOfDependents() > 0);
+    writeSegments(archiver, 3);
+    long damaged = archive.requireHead().number() - 1;
+    Files.write(segment(damaged), new byte[1]);
+
+    archiver.baseGate.complete(null);
+    archiver.runUntil(() -> archive.requireHead().catalog().bases().size() == 2);
+
+    ArchiveSegment head = archive.requireHead();
+    ArchiveCatalog.Base added = head.catalog().newestBase().orElseThrow();
+    assertThat(added.firstSegment()).isGreaterThan(damaged);
+    archiver.catchUp();
+    assertRestoresEverything(archive.requireHead(), (state, secrets) -> {});
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 100})
+  @Tag("slow")
+  void givenSegmentOfAnotherChain_whenFollowing_thenTheMarkIsWithdrawn(int number)
+      throws IOException {
+    while (archive.requireHead().number() <= number) {
+      writeSegments(archiver, 10);
+    }
+    ArchiveSegment lost = archive.segment(number);
+    Files.delete(segment(number));
+    archive.put(
+        new ArchiveSegment(number, lost.previous(), archive.segment(1).catalog(), "", null));
+    ArchiverFixture next = newArchiver(2);
+    next.baseGate = new CompletableFuture<>();
+
+    next.runUntil(() -> mark().confirmedAt() == null);
+
+    assertThat(next.log.toString()).contains("segment " + (number + 1), "continue the chain");
+  }
+
+  @Test
+  void givenPausedArchiverWhoseNextSegmentsWereLost_whenItConfirms_thenTheRealEndHasIt()
+      throws IOException {
+    long lost = archive.requireHead().number() + 1;
+    ArchiverFixture second = newArchiver(2);
+    writeSegments(second, 10);
+    node.advance(Duration.ofDays(2));
+    second.runUntil(() -> archive.requireHead().catalog().bases().size() == 2);
+    for (int i = 0; i < 9; i++) {
+      Files.delete(segment(lost + i));
+    }
+    createKey();
+    long created = node.auditSequence();
+    archiver.pace = Duration.ofSeconds(31);
+
+    archiver.runUntil(() -> archiver.confirmedSequence.get() >= created);
+
+    assertThat(archive.requireHead().catalog().end().auditSequence())
+        .isGreaterThanOrEqualTo(created);
+  }
+
+  @Test
+  void givenBaseWithAnotherRecoveryKey_whenItIsAdded_thenTheClusterNoLongerCountsOnTheFormer()
+      throws IOException {
+    List<String> former = mark().archive().recoveryKeys();
+    node.recipients(RecoveryFixture.ec("secp384r1"));
+    node.advance(Duration.ofDays(2));
+
+    archiver.runUntil(() -> archive.requireHead().catalog().bases().size() == 2);
+
+    assertThat(mark().archive().recoveryKeys()).doesNotContainAnyElementsOf(former);
+  }
+
   private OffsiteMark mark() {
     return offsite().mark("archives/main");
   }

@@ -36,7 +36,10 @@ final class ArchiveChecker {
 
   /** Where the next round for a base begins. */
   private record Progress(
-      ArchiveCatalog.Base base, BaseReader reader, long listFrom, long readFrom) {}
+      ArchiveCatalog.Base base, BaseReader reader, long listFrom, Link readFrom) {}
+
+  /** A segment, and the digest of the one before it if that was read. */
+  private record Link(long segment, @Nullable String previous) {}
 
   /** Has neither progress nor damage if the base was replaced during the round. */
   private record Round(
@@ -145,8 +148,10 @@ final class ArchiveChecker {
     }
     long first = base.firstSegment();
     long listed = list(from == null ? first : from.listFrom(), last);
-    long read = from == null ? first : read(from.readFrom(), last);
-    return new Progress(base, reader, listed > last ? first : listed, read > last ? first : read);
+    Link start = new Link(first, null);
+    Link read = from == null ? start : read(from.readFrom(), last);
+    return new Progress(
+        base, reader, listed > last ? first : listed, read.segment() > last ? start : read);
   }
 
   /** Checks that segments exist, and returns the first that it left out. */
@@ -172,14 +177,19 @@ final class ArchiveChecker {
     }
   }
 
-  /** Checks the digests of segments, and returns the first that it left out. */
-  private long read(long first, long last) throws IOException {
-    long next = first;
-    for (long bytes = 0;
-        next <= last && next < first + MAX_READS && bytes < MAX_READ_BYTES;
-        next++) {
-      LogChunk chunk = archive.segment(next).chunk();
+  /** Checks the digests and the chain of segments, and returns the first that it left out. */
+  private Link read(Link first, long last) throws IOException {
+    long end = Math.min(last + 1, first.segment() + MAX_READS);
+    Link next = first;
+    long bytes = 0;
+    while (next.segment() < end && bytes < MAX_READ_BYTES) {
+      ArchiveSegment segment = archive.segment(next.segment());
+      if (next.previous() != null && !next.previous().equals(segment.previous())) {
+        throw ArchiveLogReader.broken(archive, segment);
+      }
+      LogChunk chunk = segment.chunk();
       bytes += chunk == null ? 0 : chunk.ciphertext().size();
+      next = new Link(next.segment() + 1, segment.digest());
     }
     return next;
   }

@@ -41,7 +41,7 @@ public final class ArchiveLogReader {
     while (!gap && segments.hasNext()) {
       ArchiveSegment segment = segments.next();
       if (previous != null && !previous.equals(segment.previous())) {
-        throw broken(segment);
+        throw broken(archive, segment);
       }
       previous = segment.digest();
       lastSegment = segment.number();
@@ -52,7 +52,7 @@ public final class ArchiveLogReader {
             || chunk.header().afterIndex() > index
             || !chunk.header().end().equals(segment.catalog().end())
             || !chunk.header().clusterId().equals(head.catalog().clusterId())) {
-          throw broken(segment);
+          throw broken(archive, segment);
         }
         index = chunk.header().end().index();
         return chunk;
@@ -66,7 +66,7 @@ public final class ArchiveLogReader {
     return lastSegment;
   }
 
-  private BackupException broken(ArchiveSegment segment) {
+  static BackupException broken(BackupArchive archive, ArchiveSegment segment) {
     return new BackupException(
         "segment " + segment.number() + " of " + archive.store() + " does not continue the chain");
   }

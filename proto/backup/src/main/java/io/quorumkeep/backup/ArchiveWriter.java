@@ -4,6 +4,9 @@ package io.quorumkeep.backup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -11,11 +14,16 @@ import org.jspecify.annotations.Nullable;
 /** Appends to the chain of a backup archive, which other writers may be appending to as well. */
 final class ArchiveWriter {
 
+  /** Three heartbeats. After a longer pause, another archiver may be far ahead. */
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+
   private final BackupArchive archive;
+  private final InstantSource clock;
   private final String newId;
   private String id = "";
   private @Nullable ArchiveSegment head;
   private boolean current;
+  private Instant headSeenAt = Instant.EPOCH;
   private boolean lacksBase;
 
   /** The store responds, but no longer has the archive's end. A new base cannot repair that. */
@@ -27,9 +35,10 @@ final class ArchiveWriter {
     }
   }
 
-  ArchiveWriter(BackupArchive archive, String newId) {
+  ArchiveWriter(BackupArchive archive, String newId, InstantSource clock) {
     this.archive = archive;
     this.newId = newId;
+    this.clock = clock;
   }
 
   String id() {
@@ -51,6 +60,7 @@ final class ArchiveWriter {
     if (current) {
       return;
     }
+    headSeenAt = clock.instant();
     ArchiveSegment last = readHead();
     if (last != null && last.isClosingMarker()) {
       throw new BackupException(
@@ -133,9 +143,15 @@ final class ArchiveWriter {
     ArchiveSegment segment =
         new ArchiveSegment(segments() + 1, before == null ? "" : before.digest(), next, "", chunk);
     current = false;
-    // After a long pause, the number may be free because it was pruned. Bases are pruned first.
-    if (archive.put(segment) && before != null && hasNewestBase(before.catalog())) {
+    Instant began = clock.instant();
+    // The number may be free because it was pruned, which happens to bases first, or because the
+    // store has lost it. A segment in such a hole is not the head, and must not be confirmed.
+    if (archive.put(segment)
+        && before != null
+        && clock.instant().isBefore(headSeenAt.plus(MAX_PAUSE))
+        && hasNewestBase(before.catalog())) {
       head = segment;
+      headSeenAt = began;
       current = true;
       lacksBase = false;
     }

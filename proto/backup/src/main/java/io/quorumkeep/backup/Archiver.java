@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -43,8 +45,12 @@ public final class Archiver {
   private final ArchiveRecipients recipients;
   private final ArchiverTask<Void> write;
   private final ArchiverTask<Confirmed> confirm;
+
+  /** The recovery keys in the last answered confirmation, and in all that were sent since. */
+  private final Set<String> claimedKeys = new TreeSet<>();
+
   private Confirmed confirmed =
-      new Confirmed(0, false, ConfirmOffsiteResponse.getDefaultInstance());
+      new Confirmed(0, false, Set.of(), ConfirmOffsiteResponse.getDefaultInstance());
 
   /**
    * The archiver's environment.
@@ -87,7 +93,8 @@ public final class Archiver {
   }
 
   /** The last segment that the cluster knows of, and what the cluster needs of the archive. */
-  private record Confirmed(long segment, boolean damaged, ConfirmOffsiteResponse needs) {
+  private record Confirmed(
+      long segment, boolean damaged, Set<String> keys, ConfirmOffsiteResponse needs) {
     int neededEpoch() {
       return needs.getOldestNeededEpoch();
     }
@@ -98,7 +105,7 @@ public final class Archiver {
     this.ports = ports;
     this.settings = settings;
     this.location = ArchiveLocation.of(ports.store());
-    this.writer = new ArchiveWriter(archive, settings.newArchiveId());
+    this.writer = new ArchiveWriter(archive, settings.newArchiveId(), ports.clock());
     this.shipper = new LogShipper(archive, writer, ports);
     this.baseJob = new BaseBackupJob(archive, ports);
     this.pruner = new ArchivePruner(archive, ports);
@@ -168,7 +175,9 @@ public final class Archiver {
   }
 
   private void maintain(ArchiveCatalog.@Nullable Base pending) throws IOException {
-    if (pending != null && baseJob.isComplete()) {
+    // Nodes may have different recovery keys. If the new base lacks one, the cluster learns it
+    // first.
+    if (pending != null && baseJob.isComplete() && baseJob.recipients().containsAll(claimedKeys)) {
       commit(pending);
     }
     if (shipper.isPurged(catalog())) {
@@ -234,15 +243,25 @@ public final class Archiver {
 
   /** A confirmation is a log entry, which leads to the next segment. That is the heartbeat. */
   private void confirm(Report report) {
-    confirmed = Objects.requireNonNullElse(confirm.poll(), confirmed);
+    Confirmed answered = confirm.poll();
+    if (answered != null) {
+      confirmed = answered;
+      claimedKeys.retainAll(answered.keys());
+    }
     long segment = writer.segments();
     boolean damaged = report.damaged();
-    if (confirm.isReady() && (confirmed.segment() < segment || confirmed.damaged() != damaged)) {
+    Set<String> keys = new TreeSet<>(report.request().getRecoveryKeysList());
+    boolean isNews =
+        confirmed.segment() < segment
+            || confirmed.damaged() != damaged
+            || !keys.containsAll(claimedKeys);
+    if (confirm.isReady() && isNews) {
+      claimedKeys.addAll(keys);
       confirm.start(
           ports
               .cluster()
               .confirm(report.request().build())
-              .thenApply(response -> new Confirmed(segment, damaged, response)));
+              .thenApply(response -> new Confirmed(segment, damaged, keys, response)));
     }
   }
 
@@ -283,10 +302,19 @@ public final class Archiver {
             .request()
             .setBaseChecked(Feature.CHECKED_BASES.isEnabledAt(shipper.featureLevel()))
             .setBaseIndex(newestBaseIndex())
-            .addAllRecoveryKeys(recipients.of(catalog()));
+            .addAllRecoveryKeys(lastingRecipients());
       }
     }
     return report;
+  }
+
+  /** The recovery keys that open the archive, and still will when a complete base is added. */
+  private Set<String> lastingRecipients() throws IOException {
+    Set<String> keys = new TreeSet<>(recipients.of(catalog()));
+    if (baseJob.isComplete()) {
+      keys.retainAll(baseJob.recipients());
+    }
+    return keys;
   }
 
   private ArchiveCatalog catalog() {

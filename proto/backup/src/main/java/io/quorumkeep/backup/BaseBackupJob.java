@@ -5,6 +5,8 @@ import io.quorumkeep.common.CompletionExceptions;
 import io.quorumkeep.v1.CreateBackupResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,12 @@ final class BaseBackupJob {
     return complete;
   }
 
+  /** The recovery keys that open the base in progress. */
+  Set<String> recipients() {
+    return cluster.recipientsOf(
+        Objects.requireNonNull(started).response().getSealedKeys().toByteArray());
+  }
+
   /** Begins to copy, or gives the base up if it has a secret before {@code neededEpoch}. */
   void copy(int neededEpoch) {
     Started backup = started;
@@ -77,9 +85,23 @@ final class BaseBackupJob {
   private CompletableFuture<BackupDescription> fill(ObjectStore folder, Started backup) {
     return cluster
         .copyBackup(backup.response(), folder)
-        .thenCompose(
-            copied -> copy.inBackground(() -> BaseReader.verifyNew(archive, backup.base())))
+        .thenCompose(copied -> copy.inBackground(() -> verify(backup.base())))
         .exceptionallyCompose(failure -> copy.inBackground(() -> discard(folder, failure)));
+  }
+
+  /**
+   * A restore from a base also reads the segments that were written while it was copied. A new base
+   * ends a report of damage, so those must be intact too.
+   */
+  private BackupDescription verify(ArchiveCatalog.Base base) throws IOException {
+    BackupDescription description = BaseReader.verifyNew(archive, base);
+    ArchiveSegment head = archive.requireHead();
+    ArchiveCatalog.Base added = head.catalog().withBase(base).newestBase().orElseThrow();
+    ArchiveLogReader log = new ArchiveLogReader(archive, added, head);
+    while (log.next() != null) {
+      // Reading a segment checks it.
+    }
+    return description;
   }
 
   private static BackupDescription discard(ObjectStore folder, Throwable failure) {

@@ -27,7 +27,7 @@ class LogShipperTest {
       @TempDir Path directory) throws IOException {
     ObjectStore store = new DirectoryFolder(directory);
     BackupArchive archive = new BackupArchive(store);
-    ArchiveWriter writer = new ArchiveWriter(archive, "id");
+    ArchiveWriter writer = new ArchiveWriter(archive, "id", () -> Instant.EPOCH);
     archive.createFolder(baseOf(3)).putIfAbsent(BackupFiles.KEYS, new byte[1]);
     writer.append(ArchiveCatalog.startingAt(baseOf(1)).withBase(baseOf(3)), null);
     Archiver.Ports ports =
