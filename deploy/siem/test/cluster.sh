@@ -219,7 +219,7 @@ make_trail() {
   {
     verify <records.ndjson || die "what kcat read is not the whole trail"
     refused verify < <(sed 3d records.ndjson)
-    refused verify < <(sed '5s/admin/alice/' records.ndjson)
+    refused verify < <(sed '5s|quorumkeep.local/|&alice/|' records.ndjson)
   } >verifications.ndjson
   restore_and_recover
 }

@@ -164,6 +164,10 @@ final class TransitComparison {
       key = MissingNode.getInstance();
       wasDeleted = true;
     }
+    // Vault creates a missing key even for an encryption that it then refuses.
+    if (wasDeleted && mayChange && vault.send(generator.read()).isSuccess()) {
+      return false;
+    }
     return (!mayChange || expected.isSuccess() == actual.isSuccess())
         && found.stream().noneMatch(each -> each.field().matches(SETTINGS));
   }

@@ -109,6 +109,14 @@ class MinorityIT {
         }
       }
       cluster.awaitService();
+      // A snapshot brings the sender's audit sums, and release 0.4 includes those in /digest.
+      for (int digit : older.chars().toArray()) {
+        NodeProcess node = cluster.nodes().get(digit - '1');
+        node.stop();
+        OlderBuild.uninstallFrom(node);
+        node.start();
+        LocalCluster.awaitReady(node);
+      }
       cluster.verify();
     }
   }

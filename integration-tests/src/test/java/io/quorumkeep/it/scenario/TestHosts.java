@@ -171,7 +171,7 @@ final class TestHosts implements AutoCloseable {
                 + deb
                 + "' package && sed -i 's|/usr/lib/quorumkeep|"
                 + files
-                + "&|' package/usr/bin/quorumkeep package/usr/lib/quorumkeep/common.flags",
+                + "&|g' package/usr/bin/quorumkeep package/usr/lib/quorumkeep/*.flags",
             Map.of());
     if (run.exitCode() != 0) {
       throw new IOException(run.output());
