@@ -94,6 +94,21 @@ class VerifyTest {
   }
 
   @Test
+  void givenChosenJob_whenItPasses_thenOnlyItCountsForTheRelease() throws Exception {
+    releaseOfTwoJobs("");
+
+    LauncherSandbox.Run misspelled = machine.run(Map.of(), "verify", "release", "step a", "step");
+    LauncherSandbox.Run chosen = machine.run(Map.of(), "verify", "release", "step b");
+
+    assertThat(misspelled.output()).contains("there is no job \"step\"");
+    assertThat(chosen.exitCode()).as(chosen.output()).isZero();
+    assertThat(chosen.output()).contains("NOT run: the other jobs");
+    assertThat(steps()).singleElement().asString().contains("step b", "sweep=100");
+    assertThat(verify("release --status").output())
+        .contains("passed on 11111111  step b", "1 of 2 jobs");
+  }
+
+  @Test
   void givenPassedRelease_whenTheCommitChanges_thenNoResultCounts() throws Exception {
     releaseOfTwoJobs("");
     verify("release");
