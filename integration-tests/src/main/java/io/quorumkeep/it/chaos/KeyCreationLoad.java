@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.chaos;
 
+import io.quorumkeep.client.Failure;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.dev.cluster.Await;
@@ -9,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Creates some keys each second, and remembers which were acknowledged. */
 public final class KeyCreationLoad implements AutoCloseable {
@@ -17,6 +20,7 @@ public final class KeyCreationLoad implements AutoCloseable {
   private final QuorumkeepClient client;
   private final Duration rest;
   private final List<String> acknowledged = Collections.synchronizedList(new ArrayList<>());
+  private final Queue<Failure> failures = new ConcurrentLinkedQueue<>();
   private final BackgroundLoops loops;
 
   private KeyCreationLoad(QuorumkeepClient client, Duration rest) {
@@ -41,6 +45,7 @@ public final class KeyCreationLoad implements AutoCloseable {
       acknowledged.add(name);
     } catch (QuorumkeepException e) {
       ChaosInvariants.require(e.retryable() || e.outcomeUnknown(), String.valueOf(e.getMessage()));
+      failures.add(e.failure());
     }
     Await.pause(rest);
   }
@@ -49,6 +54,11 @@ public final class KeyCreationLoad implements AutoCloseable {
     synchronized (acknowledged) {
       return List.copyOf(acknowledged);
     }
+  }
+
+  /** The calls that failed although a later retry could have succeeded. */
+  public List<Failure> failures() {
+    return List.copyOf(failures);
   }
 
   @Override

@@ -14,6 +14,8 @@ import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.it.conformance.ReleasedCiphertexts;
 import io.quorumkeep.it.fault.FakeWallClocks;
+import io.quorumkeep.it.scenario.OlderBuild;
+import io.quorumkeep.it.scenario.UpgradeLoad;
 import io.quorumkeep.node.InProcessNode;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.node.crypto.bc.CertificateDirectory;
@@ -36,6 +38,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,8 +93,7 @@ class ReleasedSamplesIT {
       await().atMost(ChaosInvariants.TIMEOUT).until(() -> ports(cluster).allMatch(Ports::isFree));
       if (state.equals(ReleasedState.newest())) {
         cluster.nodes().forEach(node -> FakeWallClocks.set(node, ahead));
-        cluster.start();
-        assertClusterServes(samples, cluster, ahead, Clock.offset(Clock.systemUTC(), ahead));
+        assertUpgradeLosesNothing(samples, cluster, ahead);
         cluster.stop();
       } else {
         assertClusterServesInProcess(samples, cluster, options, ahead);
@@ -108,6 +110,28 @@ class ReleasedSamplesIT {
       hosts.assertCeremonyWorks();
       hosts.assertNodeIsAdded();
       hosts.assertBundlesAreRenewed();
+    }
+  }
+
+  /** Under load, all nodes are upgraded, rolled back, upgraded again, and finalized. */
+  private void assertUpgradeLosesNothing(Path samples, LocalCluster cluster, Duration ahead)
+      throws IOException, InterruptedException {
+    OlderBuild release = OlderBuild.lastRelease();
+    Clock system = Clock.offset(Clock.systemUTC(), ahead);
+    cluster.nodes().forEach(release::installOn);
+    cluster.start();
+    try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
+        UpgradeLoad load = new UpgradeLoad(client)) {
+      for (Consumer<NodeProcess> install :
+          List.<Consumer<NodeProcess>>of(
+              OlderBuild::uninstallFrom, release::installOn, OlderBuild::uninstallFrom)) {
+        cluster.nodes().forEach(install.andThen(load::restart));
+        assertCallsAreAnswered(samples, client, STATE, TraitSamples.FILE);
+        assertApplicationsWork(samples, cluster, ahead);
+        assertHttpCallsAreAnswered(samples, cluster, system);
+      }
+      assertClusterServes(samples, cluster, ahead, system);
+      load.assertNothingIsLost(cluster);
     }
   }
 

@@ -9,27 +9,21 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.admin.QuorumkeepAdmin;
 import io.quorumkeep.dev.cluster.ClusterOptions;
-import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
 import io.quorumkeep.dev.cluster.NodeProcess;
 import io.quorumkeep.it.chaos.ChaosInvariants;
-import io.quorumkeep.it.chaos.KeyCreationLoad;
 import io.quorumkeep.it.chaos.MembershipDriver;
-import io.quorumkeep.it.chaos.RetrievalLoad;
 import io.quorumkeep.node.api.operations.OperationRegistry;
 import io.quorumkeep.testing.Seeds;
-import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.Member;
 import io.quorumkeep.v1.RaiseFeatureLevelRequest;
 import io.quorumkeep.v1.TransferLeadershipRequest;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Random;
 
 /**
@@ -38,12 +32,6 @@ import java.util.Random;
  */
 final class RollingUpgrade {
   private static final int LEVEL = OperationRegistry.all().highestLevel();
-  private static final String KEY = "namespaces/pay/keys/card";
-
-  /** Long, because nodes that start need the CPUs. */
-  private static final Duration REST = Duration.ofMillis(200);
-
-  private static final int RELEASES_IN_EACH_STEP = 10;
 
   private RollingUpgrade() {}
 
@@ -56,38 +44,19 @@ final class RollingUpgrade {
       List<NodeProcess> order = new ArrayList<>(cluster.start().nodes());
       Collections.shuffle(order, random);
       NodeProcess spare = cluster.addNode(ClusterOptions.threeNodes());
-      try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
-        admin.admin().createKey(CommonRequests.createKey(KEY));
-        try (RetrievalLoad traffic = RetrievalLoad.trickle(List.of(admin), List.of(KEY), REST);
-            KeyCreationLoad creating = KeyCreationLoad.start(admin, REST)) {
-          Rollout rollout = new Rollout(cluster, admin.admin(), release, traffic);
-          rollout.run(order, spare, order.get(random.nextInt(order.size())));
-          creating.stop();
-          traffic.stop();
+      try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT);
+          UpgradeLoad load = new UpgradeLoad(admin)) {
+        new Rollout(cluster, admin.admin(), release, load)
+            .run(order, spare, order.get(random.nextInt(order.size())));
 
-          assertThat(traffic.refusals()).isEmpty();
-          assertNothingIsLost(admin, traffic.releases(), creating.acknowledged());
-          ChaosInvariants.replicasAreEqual(cluster);
-        }
+        load.assertNothingIsLost(cluster);
       }
     }
   }
 
-  private static void assertNothingIsLost(
-      QuorumkeepClient admin, List<RetrievalLoad.Release> releases, List<String> created) {
-    assertThat(created).isNotEmpty();
-    ChaosInvariants.everyKeyIsThere(admin, created);
-    assertThat(releases.stream().map(RetrievalLoad.Release::materialHash).distinct()).hasSize(1);
-    NavigableMap<Long, AuditRecord> trail = ChaosInvariants.verifiedTrail(admin);
-    ChaosInvariants.everyReleaseIsRecorded(releases, trail);
-    // A heal would hide that the two builds applied an entry differently.
-    assertThat(trail.values().stream().map(AuditRecord::getOperation).distinct())
-        .doesNotContain("FENCE_REPLICA", "HEAL_REPLICA");
-  }
-
   /** The steps of the operator. The cluster must serve after each. */
   private record Rollout(
-      LocalCluster cluster, QuorumkeepAdmin admin, OlderBuild release, RetrievalLoad traffic) {
+      LocalCluster cluster, QuorumkeepAdmin admin, OlderBuild release, UpgradeLoad load) {
     /**
      * Upgrades two nodes and rolls the first back. The spare node, with this build, replaces the
      * third. Then the first gets this build again, on an empty disk.
@@ -102,12 +71,12 @@ final class RollingUpgrade {
       upgrade(first);
       upgrade(order.get(1));
       release.installOn(first);
-      restart(first);
+      load.restart(first);
 
       makeLeader(leader);
       members.replace(order.get(2), spare);
       members.awaitVotes();
-      traffic.awaitMore(RELEASES_IN_EACH_STEP);
+      load.awaitService();
       if (hasNewLevel) {
         assertThatExceptionOfType(QuorumkeepException.class)
             .as("the only member with the release is the one that was rolled back")
@@ -122,10 +91,10 @@ final class RollingUpgrade {
       awaitSupport();
       if (hasNewLevel) {
         raise();
-        traffic.awaitMore(RELEASES_IN_EACH_STEP);
+        load.awaitService();
         assertReleaseRefusesToStart(order.get(1));
       }
-      traffic.awaitMore(RELEASES_IN_EACH_STEP);
+      load.awaitService();
       assertThat(status().getFeatureLevel()).isEqualTo(LEVEL);
     }
 
@@ -137,14 +106,7 @@ final class RollingUpgrade {
 
     private void upgrade(NodeProcess node) {
       OlderBuild.uninstallFrom(node);
-      restart(node);
-    }
-
-    private void restart(NodeProcess node) {
-      node.stop();
-      node.start();
-      LocalCluster.awaitReady(node);
-      traffic.awaitMore(RELEASES_IN_EACH_STEP);
+      load.restart(node);
     }
 
     /** A transfer fails if the successor is slow, which a node is after its start. */
