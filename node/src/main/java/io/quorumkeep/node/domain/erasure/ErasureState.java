@@ -2,6 +2,7 @@
 package io.quorumkeep.node.domain.erasure;
 
 import io.quorumkeep.node.domain.key.Key;
+import io.quorumkeep.node.domain.key.KeyEvent;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
 import java.time.Instant;
@@ -131,9 +132,24 @@ public record ErasureState(
   }
 
   /** The state after a version changed. A deleted escrow copy waits for an erasure too. */
-  public ErasureState countingVersion(@Nullable KeyVersion before, KeyVersion after) {
-    return counting(before == null ? null : before.material(), after.material())
-        .counting(before == null ? null : before.wrapped(true), after.wrapped(true));
+  public ErasureState countingVersion(
+      @Nullable KeyVersion before, KeyVersion after, KeyEvent cause) {
+    ErasureState next =
+        counting(before == null ? null : before.material(), after.material())
+            .counting(before == null ? null : before.wrapped(true), after.wrapped(true));
+    return cause instanceof KeyEvent.Recovered recovered && recovered.destroyed() != null
+        ? next.withOneRecovered()
+        : next;
+  }
+
+  /**
+   * A backup recovers only a version that was destroyed in the current epoch. It is alive again, so
+   * the next certificate must not count it.
+   */
+  private ErasureState withOneRecovered() {
+    EpochCounts gone = destroyed.in(epoch) > 0 ? destroyed.plus(epoch, -1) : destroyed;
+    return new ErasureState(
+        epoch, secrets, materials, gone, run, certificates, lastErasedAt, unfinished);
   }
 
   /** The state after a key changed; {@code before} is null if there was none. */

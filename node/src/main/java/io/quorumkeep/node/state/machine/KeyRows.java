@@ -115,7 +115,7 @@ final class KeyRows {
 
   private KeyVersion evolveVersion(VersionId id, @Nullable KeyVersion before, KeyEvent event) {
     KeyVersion version = KeyEvolution.evolveVersion(before, event);
-    state.put(state.erasure().countingVersion(before, version));
+    state.put(state.erasure().countingVersion(before, version, event));
     versions.put(id, version);
     deadlines.changed(KeyDeadline.of(id.key(), before), KeyDeadline.of(id.key(), version));
     index.changed(id.key(), before, version, newKeys.contains(id.key()));

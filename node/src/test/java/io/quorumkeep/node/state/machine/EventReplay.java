@@ -278,7 +278,7 @@ public final class EventReplay {
   private void evolveVersion(VersionId id, KeyEvent event) {
     KeyVersion before = version(id);
     KeyVersion after = KeyEvolution.evolveVersion(before, event);
-    erasure = erasure.countingVersion(before, after);
+    erasure = erasure.countingVersion(before, after, event);
     versions.put(id, after);
   }
 
