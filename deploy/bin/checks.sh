@@ -199,6 +199,7 @@ check_newest_jdk() {
 # Continues the README's commands: the guide's program on the class path of earlier releases, and the topic.
 continue_getting_started() { # FOLDER
   sed -n "/^\`\`\`java/,/^\`\`\`/{/^\`/d; p}" docs/guides/getting-started.md >"$1/Payments.java"
+  deploy/bin/quorumkeep key create pay/card
   "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp 'integration-tests/target/lib/*' "$1/Payments.java"
   deploy/bin/quorumkeep audit verify --bootstrap-servers "$(sed -n 's/^ *kcat -b \([^ ]*\) .*/\1/p' "$1/dev.log")"
 }
