@@ -46,6 +46,8 @@ class TrailAtEveryLevelTest {
       assertThat(keys(api, "audit tail --resource pay" + until)).containsExactly("one", "two");
       assertThat(keys(api, "audit tail --decision denied" + since + until))
           .containsExactly("two", "two");
+      assertThat(run(api, "admin", "audit tail -n 2 -o json").printed().split("\"sequence\"", -1))
+          .hasSize(3);
       // A cluster that cannot search does not say what it covers, so "none" is not certain.
       InProcessCli none = run(api, "admin", "audit tail --operation retrieve-key");
       assertThat(none.printed()).doesNotContain("/keys/");

@@ -85,6 +85,9 @@ class OrdinaryDaysIT {
         .contains("an erasure covers");
     assertThat(refuse(recover + " pay/card --from @old --dry-run"))
         .contains("1 of 2", "does not open");
+    run("backup create --to @several/{time}");
+    assertThat(refuse(recover + " pay/card --from @several"))
+        .contains("not a backup itself", "several/2");
     assertThat(refuse(recover + " pay/card --from @new")).contains("needs a proposal");
     assertThat(refuse(recover + " pay/card --from @new" + approved("recover-key pay/late")))
         .contains("the proposal is for");
@@ -95,6 +98,9 @@ class OrdinaryDaysIT {
     assertThat(refuse(recover + " pay --from @new" + proposal))
         .contains("(5 of 6)", "destroyed after the proposal");
     assertThat(refuse(recover + " pay/late --from @new" + proposal)).contains("was executed");
+    assertThat(run("erasure finalize --dry-run"))
+        .as("only pay/late")
+        .contains("covers 1 destroyed");
 
     assertThat(client.decrypt(first, NONE)).containsExactly(1);
     assertThat(client.decrypt(second, NONE)).containsExactly(2);

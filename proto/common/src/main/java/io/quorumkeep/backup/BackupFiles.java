@@ -10,6 +10,8 @@ import java.nio.file.NoSuchFileException;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -162,8 +164,24 @@ public record BackupFiles(Folder folder) {
   private BackupException unreadable(String file, IOException cause) {
     return new BackupException(
         cause instanceof NoSuchFileException
-            ? "the file " + name(file) + " is missing"
+            ? "the file " + name(file) + " is missing" + adviceIfParent(cause)
             : "the file " + name(file) + " cannot be read: " + cause.getMessage(),
         cause);
+  }
+
+  /** Some commands take the folder that holds all backups, so users pass it to the others too. */
+  private String adviceIfParent(IOException missing) {
+    try {
+      if (Collections.disjoint(folder.files(), IN_ORDER)) {
+        Folder last =
+            folder.folders().stream().max(Comparator.comparing(Folder::toString)).orElse(null);
+        if (last != null && last.files().contains(MANIFEST)) {
+          return ". " + folder + " is not a backup itself; name one in it, such as " + last;
+        }
+      }
+    } catch (IOException e) {
+      missing.addSuppressed(e);
+    }
+    return "";
   }
 }

@@ -58,6 +58,7 @@ public final class GrantCommands {
     RevokeGrantResponse revoked =
         invocation.admin().revokeGrant(invocation.fill(RevokeGrantRequest.newBuilder()).build());
     invocation.print(revoked);
+    invocation.message(revoked.getGrant().getName() + " is revoked");
     if (revoked.getGrant().hasManagedBy()) {
       invocation.message(
           "warning: "

@@ -27,6 +27,7 @@ public final class AuditTailCommand {
 
   private OutputPrinter output;
   private long shown;
+  private long limit = Long.MAX_VALUE;
 
   private AuditTailCommand(OutputPrinter output) {
     this.output = output;
@@ -98,6 +99,10 @@ public final class AuditTailCommand {
     AuditTrailReader trail = new AuditTrailReader(invocation, wanted.build());
     boolean isAll =
         wanted.getChangesOnly() || (invocation.has("--since") && !invocation.has("--lines"));
+    if (!isAll && given.isEmpty() && !invocation.has("--follow")) {
+      // The trail grows while it is read, if only by the records of these reads.
+      limit = lines;
+    }
     long next = trail.read(given.orElseGet(() -> isAll ? 0 : trail.startOfLast(lines)), this::show);
     if (invocation.has("--follow")) {
       ExitCode result = trail.covered().reportGaps(Claim.SOME);
@@ -146,7 +151,8 @@ public final class AuditTailCommand {
     return result;
   }
 
-  private void show(List<AuditRecord> records) {
+  private void show(List<AuditRecord> page) {
+    List<AuditRecord> records = page.stream().limit(limit - shown).toList();
     if (!records.isEmpty()) {
       shown += records.size();
       output.printAll(AuditRecord.getDescriptor(), records.stream());

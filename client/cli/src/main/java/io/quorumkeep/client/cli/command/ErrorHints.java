@@ -33,7 +33,8 @@ enum ErrorHints {
           + " instead",
       "KEY_ALREADY_EXISTS"),
   KEY_STATE(
-      "'quorumkeep key get KEY' shows the state; 'key activate' or 'key reactivate' may help",
+      "'quorumkeep key get KEY' shows the state; 'key activate' or 'key reactivate' may help, or"
+          + " 'key recover' if it is destroyed",
       "KEY_STATE_FORBIDS"),
   PERIOD(
       "'quorumkeep key get KEY' shows the usage periods; 'quorumkeep key rotate KEY' creates a"
@@ -95,7 +96,9 @@ enum ErrorHints {
   TAKEN_NAME("'quorumkeep key find NAMESPACE --attribute Name=…' shows who has it", "NAME_TAKEN"),
   ALIAS_NAME("check the name of the alias", "ALIAS_NOT_FOUND", "ALIAS_ALREADY_EXISTS"),
   GRANT_NAME("'quorumkeep grant list' shows all grants", "GRANT_NOT_FOUND"),
-  NEW_GRANT_NAME("choose another name, or revoke that grant first", "GRANT_ALREADY_EXISTS"),
+  NEW_GRANT_NAME(
+      "choose another name, or pass --replace to 'quorumkeep grant create'",
+      "GRANT_ALREADY_EXISTS"),
   ROLE_NAME("'quorumkeep role list' shows all roles", "ROLE_NOT_FOUND"),
   NEW_ROLE_NAME("choose another name, or use 'quorumkeep role update'", "ROLE_ALREADY_EXISTS"),
   ROLE_GRANTS(

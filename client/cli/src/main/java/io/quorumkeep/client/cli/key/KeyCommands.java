@@ -139,6 +139,7 @@ public final class KeyCommands {
         CliCommand.of(
                 "recipients",
                 "Shows who received a version, how often, and the first and last time.",
+                "COUNT: how often it got the key material. It is 0 if it only leased data keys.",
                 "LEASE EXPIRE TIME: until when the principal may hold a data key of the version.")
             .about("VERSION", ResourceNameExpander::version, VERSION)
             .does(KeyCommands::recipients),

@@ -82,9 +82,14 @@ final class KeyDestroyCommand {
               : "Scheduling its destruction.",
           invocation.subject());
     }
-    return now
-        ? invocation.call(KeyServiceGrpc.getDestroyKeyMethod())
-        : invocation.call(KeyServiceGrpc.getScheduleDestructionMethod());
+    if (now) {
+      return invocation.call(KeyServiceGrpc.getDestroyKeyMethod());
+    }
+    ExitCode result = invocation.call(KeyServiceGrpc.getScheduleDestructionMethod());
+    invocation.message(
+        "the destruction is scheduled; to cancel it: quorumkeep key keep "
+            + ResourceNameExpander.brief(invocation.subject()));
+    return result;
   }
 
   private static ExitCode dryRun(CommandContext invocation, GetKeyResponse found) {

@@ -60,7 +60,9 @@ final class KeyRecoverCommand {
 
   private static ExitCode run(CommandContext invocation) throws IOException {
     if (invocation.has("--from") == invocation.has("--image")) {
-      throw new UsageException("give either --from BACKUP or --image FILE");
+      throw new UsageException(
+          "give either --from BACKUP or --image FILE. Until the next erasure, a backup that you"
+              + " take now works too; see docs/guides/recover.md");
     }
     if (invocation.has("--from")) {
       return new BackupRecoverCommand(invocation).run();
