@@ -96,6 +96,10 @@ final class BaseBackupJob {
   private BackupDescription verify(ArchiveCatalog.Base base) throws IOException {
     BackupDescription description = BaseReader.verifyNew(archive, base);
     ArchiveSegment head = archive.requireHead();
+    if (head.catalog().newestBase().filter(other -> other.index() >= base.index()).isPresent()) {
+      // Another archiver was faster, so this base will not be added.
+      return description;
+    }
     ArchiveCatalog.Base added = head.catalog().withBase(base).newestBase().orElseThrow();
     ArchiveLogReader log = new ArchiveLogReader(archive, added, head);
     while (log.next() != null) {
