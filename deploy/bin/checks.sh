@@ -108,7 +108,13 @@ check_site() { deploy/bin/site; }
 
 check_library() { "deploy/bin/$1-client" check; } # LANGUAGE
 
+# The files of an earlier commit may still be there, and a pass with those must not count for this one.
+need_current_release() {
+  [ -z "$resumable_commit" ] || passed_earlier "tool release" || die 'the job "tool release" must pass on this commit first'
+}
+
 check_released_libraries() {
+  need_current_release
   maven_arguments+=("-Dconformance.artifacts=$root/deploy/target/release")
   check_scenario InstallIT
 }
@@ -248,11 +254,15 @@ check_stores() {
 
 # The production page for machines, with the package that deploy/bin/release has made.
 check_released_package() {
+  need_current_release
   maven_arguments+=("-Dquorumkeep.package=$(echo "$root"/deploy/target/release/*_"$(dpkg --print-architecture)".deb)")
   check_scenario ProductionPageIT
 }
 
-check_tool() { "deploy/bin/$1" "${@:2}"; }
+check_tool() {
+  case $1 in release-check | control-plane) need_current_release ;; esac
+  "deploy/bin/$1" "${@:2}"
+}
 
 check_mutants() { # [MODULE]
   mvn -B -ntp -Dquick=tests --projects "${1:-node}" --also-make test-compile pitest:mutationCoverage -DfailWhenNoMutations=false

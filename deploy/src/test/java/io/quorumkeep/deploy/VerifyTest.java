@@ -109,6 +109,23 @@ class VerifyTest {
   }
 
   @Test
+  void givenNoFilesOfThisCommit_whenAJobWouldTestThem_thenItFails() throws Exception {
+    releaseOfTwoJobs("");
+    machine.file(
+        "deploy/bin/parts.sh",
+        """
+        plan_release() { plan_jobs release build "tool release" "tool release-check"; }
+        need_programs_of() { :; }
+        deploy/bin/release() { :; }
+        deploy/bin/release-check() { :; }
+        """);
+
+    assertThat(machine.run(Map.of(), "verify", "release", "tool release-check").output())
+        .contains("must pass on this commit first", "0 passed, 1 failed");
+    assertThat(verify("release").output()).contains("2 passed, 0 failed");
+  }
+
+  @Test
   void givenPassedRelease_whenTheCommitChanges_thenNoResultCounts() throws Exception {
     releaseOfTwoJobs("");
     verify("release");
