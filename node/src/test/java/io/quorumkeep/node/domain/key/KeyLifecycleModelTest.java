@@ -112,6 +112,7 @@ class KeyLifecycleModelTest {
     private final TreeMap<Integer, KeyVersion> versions = new TreeMap<>();
     private final TreeMap<Integer, Usage> usages = new TreeMap<>();
     private @Nullable Key key;
+    private int furtherSteps;
 
     String tries(Instant now, LifecycleStep step) {
       if (step.isUse()) {
@@ -126,6 +127,11 @@ class KeyLifecycleModelTest {
         return rejected.rejection().reason().name();
       }
       ((KeyDecision.Accepted) decision).events().forEach(this::fold);
+      if (Objects.requireNonNull(key).isUnfinished()) {
+        // The model destroys all versions at once. The code needs further steps if there are many.
+        furtherSteps++;
+        return tries(now, new LifecycleStep(Op.DUE_DESTROY, 0, 0, 0, null, 0));
+      }
       return KeyLifecycleModel.OK;
     }
 
@@ -201,7 +207,10 @@ class KeyLifecycleModelTest {
         text.of(key);
       }
       versions.values().forEach(version -> text.of(version, usageOf(version.number())));
-      return text.toString();
+      return key == null || furtherSteps == 0
+          ? text.toString()
+          : text.toString()
+              .replaceFirst(" at " + key.revision(), " at " + (key.revision() - furtherSteps));
     }
   }
 }
