@@ -431,6 +431,9 @@ class ArchiverTest {
     archiver.baseGate = new CompletableFuture<>();
     node.advance(Duration.ofDays(2));
     archiver.runUntil(() -> archiver.baseGate.getNumberOfDependents() > 0);
+    // The damage must not be in the first chunk after the base.
+    createKey();
+    archiver.catchUp();
     writeSegments(archiver, 3);
     long damaged = archive.requireHead().number() - 1;
     Files.write(segment(damaged), new byte[1]);
@@ -484,6 +487,7 @@ class ArchiverTest {
 
     assertThat(archive.requireHead().catalog().end().auditSequence())
         .isGreaterThanOrEqualTo(created);
+    assertThat(segment(lost)).as("a listing can still find the loss").doesNotExist();
   }
 
   @Test
@@ -496,6 +500,21 @@ class ArchiverTest {
     archiver.runUntil(() -> archive.requireHead().catalog().bases().size() == 2);
 
     assertThat(mark().archive().recoveryKeys()).doesNotContainAnyElementsOf(former);
+  }
+
+  @Test
+  void givenNoNewSegment_whenABaseWithAnotherRecoveryKeyIsComplete_thenItIsAdded() {
+    node.recipients(RecoveryFixture.ec("secp384r1"));
+    archiver.baseGate = new CompletableFuture<>();
+    node.advance(Duration.ofDays(2));
+    archiver.runUntil(() -> archiver.baseGate.getNumberOfDependents() > 0);
+    archiver.pace = Duration.ZERO;
+    createKey();
+    archiver.runUntil(() -> mark().sequence() == node.auditSequence());
+
+    archiver.baseGate.complete(null);
+
+    archiver.runUntil(() -> archive.requireHead().catalog().bases().size() == 2);
   }
 
   private OffsiteMark mark() {

@@ -55,11 +55,12 @@ final class ArchiveWriter {
     return head == null ? null : head.catalog();
   }
 
-  /** Reads the head, unless the last append is known to have written it. */
+  /** Reads the head, unless a recent append is known to have written it. */
   void refresh() throws IOException {
-    if (current) {
+    if (current && clock.instant().isBefore(headSeenAt.plus(MAX_PAUSE))) {
       return;
     }
+    current = false;
     headSeenAt = clock.instant();
     ArchiveSegment last = readHead();
     if (last != null && last.isClosingMarker()) {

@@ -10,6 +10,7 @@ import io.quorumkeep.v1.CreateBackupResponse;
 import io.quorumkeep.v1.ReadLogRequest;
 import io.quorumkeep.v1.ReadLogResponse;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -21,6 +22,24 @@ import org.junit.jupiter.api.io.TempDir;
 class LogShipperTest {
   private static final String CLUSTER = "6f1f6a3e-9f5e-4f0e-8d6b-0a3c1c5a7e11";
   private static final String DIGEST = "0".repeat(64);
+
+  @Test
+  void givenSlowWriteIntoAHole_whenItEnds_thenTheRealHeadCounts(@TempDir Path directory)
+      throws IOException {
+    BackupArchive archive = new BackupArchive(new DirectoryFolder(directory));
+    Path hole = directory.resolve("log/0000000000000000/0000000000000002");
+    // Writing that segment takes a minute.
+    ArchiveWriter writer =
+        new ArchiveWriter(archive, "id", () -> Instant.ofEpochSecond(Files.exists(hole) ? 60 : 0));
+    archive.createFolder(baseOf(1)).putIfAbsent(BackupFiles.KEYS, new byte[1]);
+    ArchiveCatalog catalog = ArchiveCatalog.startingAt(baseOf(1)).withBase(baseOf(1));
+    writer.append(catalog, null);
+    archive.put(new ArchiveSegment(3, DIGEST, catalog, "", null));
+
+    writer.append(catalog, null);
+
+    assertThat(writer.segments()).isEqualTo(3);
+  }
 
   @Test
   void givenBaseThatOvertookTheLog_whenTheLogCatchesUp_thenOnlyLaterSecretsAreStored(

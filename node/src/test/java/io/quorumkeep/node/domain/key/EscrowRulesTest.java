@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.Digest;
 import io.quorumkeep.node.domain.RejectionReason;
+import io.quorumkeep.node.domain.erasure.ErasureState;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -131,6 +132,28 @@ class EscrowRulesTest {
                 material(9),
                 new KeyEvent.Recovery(ALICE.uri(), "p-1", IMAGE, "old backups"),
                 null));
+  }
+
+  /** Release 0.4 keeps the count after a recovery from escrow, and all replicas must agree. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void givenDestroyedVersion_whenRecovered_thenOnlyABackupLowersTheCount(boolean fromBackup) {
+    KeyVersion gone = archived(versionThatIs(KeyState.DESTROYED));
+    ErasureState before =
+        ErasureState.start().counting(null, material(9)).counting(material(9), null);
+    KeyEvent event =
+        new KeyEvent.Recovered(
+            NAME,
+            NOON,
+            1,
+            material(9),
+            new KeyEvent.Recovery(ALICE.uri(), "", IMAGE, ""),
+            fromBackup ? new DestroyedVersion(NOON, 1, false, false, false) : null);
+
+    ErasureState after =
+        before.countingVersion(gone, KeyEvolution.evolveVersion(gone, event), event);
+
+    assertThat(after.destroyed().total()).isEqualTo(fromBackup ? 0 : 1);
   }
 
   @Test
