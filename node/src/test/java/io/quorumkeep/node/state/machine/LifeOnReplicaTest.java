@@ -84,8 +84,13 @@ class LifeOnReplicaTest {
         for (int j = 0; j < count; j++) {
           int which = random.nextInt(names.size());
           LifecycleStep step = lives.get(which).next(now);
+          // The model has no destruction in several steps; KeyLifecycleModelTest follows those.
+          boolean takesSteps =
+              step.op() == Op.DUE_DESTROY
+                  && step.version() == 0
+                  && models.get(which).current() > 16;
           // To destroy at once needs a proposal; DualControlTest has that.
-          if (step.op() != Op.DESTROY) {
+          if (step.op() != Op.DESTROY && !takesSteps) {
             steps.add(now + " " + names.get(which) + " " + step);
             expected.add(models.get(which).tries(now, step));
             commands.add(command(names.get(which), step));
