@@ -23,11 +23,11 @@ public final class KeyCreationLoad implements AutoCloseable {
   private final Queue<Failure> failures = new ConcurrentLinkedQueue<>();
   private final BackgroundLoops loops;
 
-  private KeyCreationLoad(QuorumkeepClient client, Duration rest) {
+  private KeyCreationLoad(QuorumkeepClient client, Duration rest, String namespace) {
     this.client = client;
     this.rest = rest;
     this.loops =
-        BackgroundLoops.start(1, (thread, turn) -> create("namespaces/pay/keys/made-" + turn));
+        BackgroundLoops.start(1, (thread, turn) -> create(namespace + "/keys/made-" + turn));
   }
 
   public static KeyCreationLoad start(QuorumkeepClient client) {
@@ -36,7 +36,12 @@ public final class KeyCreationLoad implements AutoCloseable {
 
   /** As above, with another rest between two keys. */
   public static KeyCreationLoad start(QuorumkeepClient client, Duration rest) {
-    return new KeyCreationLoad(client, rest);
+    return start(client, rest, "namespaces/pay");
+  }
+
+  /** As above, in another namespace. */
+  public static KeyCreationLoad start(QuorumkeepClient client, Duration rest, String namespace) {
+    return new KeyCreationLoad(client, rest, namespace);
   }
 
   private void create(String name) {

@@ -17,7 +17,8 @@ import java.util.NavigableMap;
 
 /** Callers that retrieve and create keys during an upgrade. None of their calls may fail. */
 public final class UpgradeLoad implements AutoCloseable {
-  private static final String KEY = "namespaces/pay/keys/during-upgrade";
+  private static final String NAMESPACE = "namespaces/upgrade";
+  private static final String KEY = NAMESPACE + "/keys/card";
 
   /** Long, because nodes that start need the CPUs. */
   private static final Duration REST = Duration.ofMillis(200);
@@ -32,7 +33,7 @@ public final class UpgradeLoad implements AutoCloseable {
     this.admin = admin;
     admin.admin().createKey(CommonRequests.createKey(KEY));
     retrieving = RetrievalLoad.trickle(List.of(admin), List.of(KEY), REST);
-    creating = KeyCreationLoad.start(admin, REST);
+    creating = KeyCreationLoad.start(admin, REST, NAMESPACE);
   }
 
   /** One step of a rolling restart. */
