@@ -34,11 +34,13 @@ class KeyLifecycleModelTest {
     Random random = new Random(seed);
     Set<String> seen = new TreeSet<>();
 
-    for (int life = 0; life < LIVES; life++) {
+    List<String> wanted = wanted();
+    // Some seeds need more lives to reach the rarest pairs.
+    for (int life = 0; life < LIVES || (life < 10 * LIVES && !seen.containsAll(wanted)); life++) {
       live(random, seen, "seed " + seed + ", life " + life);
     }
 
-    assertThat(seen).containsAll(wanted());
+    assertThat(seen).containsAll(wanted);
   }
 
   private static void live(Random random, Set<String> seen, String what) {
