@@ -37,7 +37,12 @@ enum VaultDifference {
           .and(refused("deletion is not allowed"))
           .or(
               refused("key with this name was deleted")
-                  .or(of("encrypt").and(refused("scheduled for destruction"))))),
+                  .or(of("encrypt").and(refused("scheduled for destruction")))
+                  // Vault creates a cipher in place of a deleted signing key.
+                  .or(
+                      of("encrypt")
+                          .and(mismatch -> mismatch.key().isMissingNode())
+                          .and(refused("one purpose"))))),
   CIPHERTEXT(
       "Ciphertexts are longer, unless the key has [compact"
           + " ones](migrate-vault.md#ciphertext-length). Those of a real Vault decrypt only with"
