@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import io.quorumkeep.client.fake.FakeCluster;
 import io.quorumkeep.client.fake.FakeResponses;
+import io.quorumkeep.v1.AnswerCoverage;
 import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.Decision;
 import io.quorumkeep.v1.DryRunExample;
@@ -194,8 +195,59 @@ class HistoryCommandTest {
             APP + "/other 1 1970-01-01T00:01:41Z 1970-01-01T00:01:41Z 101 101");
     assertThat(cluster.requests(ListRecipientsRequest.class).get(0).getName())
         .isEqualTo(CARD + "/versions/3");
-    assertThat(cli.run("key", "recipients", "pay/card")).isEqualTo(1);
-    assertThat(cli.err()).contains("expected a version");
+  }
+
+  /** The key has the versions 3 and 1004. Only the latter was received, and its answer is whole. */
+  private void answerTwoVersions(AnswerCoverage ofFirst) {
+    on(
+        "ListKeyEvents",
+        ListKeyEventsRequest.class,
+        request ->
+            ListKeyEventsResponse.newBuilder()
+                .addEvents(KeyEvent.newBuilder().setVersion(3))
+                .addEvents(
+                    KeyEvent.newBuilder().setVersion(request.getPageToken().isEmpty() ? 0 : 1004))
+                .setNextPageToken(request.getPageToken().isEmpty() ? "t" : "")
+                .build());
+    on(
+        "ListRecipients",
+        ListRecipientsRequest.class,
+        request ->
+            request.getName().endsWith("/3")
+                ? ListRecipientsResponse.newBuilder().setCoverage(ofFirst).build()
+                : ListRecipientsResponse.newBuilder()
+                    .addRecipients(recipient(APP, 2, 10, 20))
+                    .setCoverage(untilNoon())
+                    .build());
+  }
+
+  private static AnswerCoverage untilNoon() {
+    return AnswerCoverage.newBuilder().setEndTime(FakeResponses.NOON).build();
+  }
+
+  @Test
+  void givenKeyThatSkipsNumbers_whenRecipientsAreShown_thenEachVersionIsAskedOnce() {
+    answerTwoVersions(untilNoon());
+
+    assertThat(cli.run("key", "recipients", "pay/card")).isZero();
+
+    assertThat(cli.out()).containsPattern("VERSION\n" + APP + " +2 .* 1004\n");
+    assertThat(cluster.requests(ListRecipientsRequest.class))
+        .extracting(ListRecipientsRequest::getName)
+        .containsExactly(CARD + "/versions/3", CARD + "/versions/1004");
+    assertThat(cli.run("key", "recipients", "pay/card", "-o", "json")).isZero();
+    assertThat(cli.out()).startsWith("{\"version\":1004,\"principal\":").hasLineCount(1);
+  }
+
+  @Test
+  void givenOneVersionNotCovered_whenRecipientsOfTheKeyAreShown_thenTheAnswerIsIncomplete() {
+    answerTwoVersions(untilNoon().toBuilder().addGaps("A restore lost records.").build());
+    assertThat(cli.run("key", "recipients", "pay/card")).isEqualTo(10);
+    assertThat(cli.err()).contains("error: INCOMPLETE. A restore lost records.");
+
+    answerTwoVersions(AnswerCoverage.getDefaultInstance());
+    assertThat(cli.run("key", "recipients", "pay/card")).isEqualTo(10);
+    assertThat(cli.err()).contains(OLD_NODE);
   }
 
   private void answerDryRun() {

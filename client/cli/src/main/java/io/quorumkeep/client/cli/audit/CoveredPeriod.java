@@ -52,6 +52,15 @@ public final class CoveredPeriod implements ScanProgress {
     }
   }
 
+  /** Adds a part of the answer. Each needs its own period, because nodes may differ. */
+  public void include(CoveredPeriod part) {
+    part.expectPeriod();
+    covered(part.all);
+    if (deleted.isEmpty()) {
+      deleted = part.deleted;
+    }
+  }
+
   /** Prints the period and every gap. A gap fails the command if the claim depends on it. */
   public ExitCode report(Claim claim) {
     if (claim == Claim.NO_OTHERS) {

@@ -156,6 +156,19 @@ public final class OutputPrinter {
     }
   }
 
+  /** The same, with a number for each message that its type has no field for. */
+  public void printAll(
+      Descriptor type, List<? extends Message> messages, String name, List<Integer> numbers) {
+    if (!json) {
+      print(rows(type, messages, Map.of(name, numbers.stream().map(Object::toString).toList())));
+      return;
+    }
+    for (int i = 0; i < messages.size(); i++) {
+      String fields = jsonOf(messages.get(i), true).substring(1);
+      out.println("{\"" + name + "\":" + numbers.get(i) + "," + fields);
+    }
+  }
+
   /** Prints the JSON of a message without the fields that are not set. */
   public void printSetFields(Message message) {
     out.println(jsonOf(message, false));
