@@ -43,12 +43,14 @@ public final class GovernanceCommands {
                 "Declares a namespace, or replaces its description and labels.")
             .about("NAMESPACE", ResourceNameExpander::namespace, NAMESPACE)
             .field("--description", "description", "What it is for.")
-            .field("--label", "labels", "May be repeated."),
+            .field("--label", "labels", "May be repeated.")
+            .saying(invocation -> List.of("declared " + invocation.subject())),
         CliCommand.calling(
                 "delete",
                 KeyServiceGrpc.getDeleteNamespaceMethod(),
                 "Deletes the declaration of a namespace, but not its keys or policy.")
-            .about("NAMESPACE", ResourceNameExpander::namespace, NAMESPACE),
+            .about("NAMESPACE", ResourceNameExpander::namespace, NAMESPACE)
+            .saying(invocation -> List.of("deleted the declaration of " + invocation.subject())),
         CliCommand.group(
             "policy",
             "Shows or sets the policy: minimum key strength and required approvals.",

@@ -73,7 +73,8 @@ public final class ClusterCommands {
                 "release_names",
                 "NAMESPACE/NAME: a lost KMIP Name that other material may have from now on."
                     + " May be repeated.")
-            .field("--reason", CommonHelp.WHY),
+            .field("--reason", CommonHelp.WHY)
+            .saying(ClusterCommands::accepted),
         CliCommand.calling(
                 "rotate-root-keys",
                 ClusterServiceGrpc.getRotateRootKeysMethod(),
@@ -116,13 +117,37 @@ public final class ClusterCommands {
                 "true",
                 "Add it as a non-voting member that serves requests.")
             .field("--replaces", "The member to remove once the new node has joined.")
-            .field("--reason", CommonHelp.WHY),
+            .field("--reason", CommonHelp.WHY)
+            .saying(ClusterCommands::invited),
         CliCommand.calling(
                 "remove",
                 ClusterServiceGrpc.getRemoveMemberMethod(),
                 "Removes a member permanently. Its data directory cannot be reused.")
             .about("NODE", name -> name, "The name of the member.")
             .field("--reason", CommonHelp.WHY)
-            .asking("%s will be removed from the cluster permanently."));
+            .asking("%s will be removed from the cluster permanently.")
+            .saying(ClusterCommands::leaving));
+  }
+
+  private static List<String> invited(CommandContext invocation) {
+    String node = invocation.subject();
+    String role = invocation.has("--listener") ? " as a listener" : "";
+    String replaced = invocation.text("--replaces").orElse("");
+    String then = replaced.isEmpty() ? "" : "; " + replaced + " leaves once it is replaced";
+    return List.of(
+        "invited " + node + role + then,
+        "next: start " + node + " with an empty data directory, unless it is already waiting",
+        "it has joined when 'quorumkeep cluster status' lists it as ACTIVE");
+  }
+
+  private static List<String> leaving(CommandContext invocation) {
+    return List.of(
+        invocation.subject() + " is leaving the cluster, and shuts down when it has left",
+        "next: wait until 'quorumkeep cluster status' no longer lists it, then destroy its data");
+  }
+
+  private static List<String> accepted(CommandContext invocation) {
+    String next = "next: run 'quorumkeep cluster status' to see whether anything remains to do";
+    return List.of(invocation.has("--take-over") ? "accepted the takeover" : "accepted", next);
   }
 }

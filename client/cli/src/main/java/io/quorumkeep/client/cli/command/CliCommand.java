@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -40,6 +41,7 @@ public final class CliCommand {
   private @Nullable String question;
   private @Nullable String guardedOperation;
   private @Nullable String done;
+  private Function<CommandContext, List<String>> outcome = invocation -> List.of();
 
   private CliCommand(String name, String... description) {
     this.name = name;
@@ -178,6 +180,12 @@ public final class CliCommand {
     return this;
   }
 
+  /** Says on standard error what a success means: the response of the API is empty. */
+  public CliCommand saying(Function<CommandContext, List<String>> lines) {
+    outcome = lines;
+    return this;
+  }
+
   /** May need a proposal of this operation that others approved. */
   public CliCommand guardedAs(String operation) {
     guardedOperation = operation;
@@ -226,6 +234,9 @@ public final class CliCommand {
     if (done != null && ResourceNameExpander.isVersion(invocation.subject())) {
       invocation.message(
           done + " " + invocation.subject() + "; the state shown is that of its key");
+    }
+    if (code == ExitCode.OK) {
+      outcome.apply(invocation).forEach(invocation::message);
     }
     return code;
   }

@@ -4,6 +4,7 @@ package io.quorumkeep.client.cli.key;
 import io.quorumkeep.client.cli.args.Flag;
 import io.quorumkeep.client.cli.args.ResourceNameExpander;
 import io.quorumkeep.client.cli.command.CliCommand;
+import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.v1.KeyServiceGrpc;
 import java.util.List;
 
@@ -25,7 +26,8 @@ public final class AliasCommands {
             .last(Flag::required)
             .field("--target", "key_id", "A key in the same namespace, such as card.")
             .last(Flag::required)
-            .sets("--replace", "replace", "true", "Change an existing alias."),
+            .sets("--replace", "replace", "true", "Change an existing alias.")
+            .saying(AliasCommands::pointed),
         CliCommand.calling(
                 "list", KeyServiceGrpc.getListAliasesMethod(), "Lists the aliases of a namespace.")
             .about("NAMESPACE", ResourceNameExpander::namespace, NAMESPACE)
@@ -36,6 +38,15 @@ public final class AliasCommands {
                 "Deletes an alias, but not its key.")
             .about("NAMESPACE", ResourceNameExpander::namespace, NAMESPACE)
             .field("--name", "alias_id", NAME)
-            .last(Flag::required));
+            .last(Flag::required)
+            .saying(invocation -> List.of("deleted " + alias(invocation))));
+  }
+
+  private static List<String> pointed(CommandContext invocation) {
+    return List.of(alias(invocation) + " points to " + invocation.text("--target").orElseThrow());
+  }
+
+  private static String alias(CommandContext invocation) {
+    return "the alias " + invocation.text("--name").orElseThrow() + " of " + invocation.subject();
   }
 }
