@@ -230,8 +230,7 @@ public final class QuorumkeepCli {
     try {
       requireAsTyped(words, terminal.isUtf8());
       ParseResult given = line.parseArgs(args);
-      boolean helped = CommandLine.executeHelpRequest(given) != null;
-      code = helped ? ExitCode.OK : run(terminal, given, errors);
+      code = showHelp(given, help) ? ExitCode.OK : run(terminal, given, errors);
     } catch (ParameterException e) {
       code = errors.misused(e);
     } catch (UsageException e) {
@@ -243,6 +242,22 @@ public final class QuorumkeepCli {
     }
     terminal.err().flush();
     return code.number();
+  }
+
+  /** Shows the help or the version, and returns whether one of them was asked for. */
+  private static boolean showHelp(ParseResult given, PrintWriter out) {
+    for (CommandLine command : given.asCommandLineList()) {
+      if (command.isUsageHelpRequested()) {
+        out.print(HelpText.of(command));
+        out.flush();
+        return true;
+      }
+      if (command.isVersionHelpRequested()) {
+        command.printVersionHelp(out);
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Two names that were read wrongly can be the same, so data would open for somebody else. */
