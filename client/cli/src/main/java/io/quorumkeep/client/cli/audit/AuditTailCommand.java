@@ -42,7 +42,11 @@ public final class AuditTailCommand {
         .flag("--from", "N", "The first record to show.")
         .flag("--since", "TIME", "Show all records since this time.")
         .flag("--until", "TIME", "Only records up to this time.")
-        .flag("--lines,-n", "N", "How many of the latest records to show. Default: 20.")
+        .flag(
+            "--lines,-n",
+            "N",
+            "How many of the latest records to show. Default: 20. With --from: stop after this"
+                + " many, even with --follow.")
         .last(flag -> flag.defaultsTo("20"))
         .flag("--follow,-f", "", "Keep printing new records as they are written.")
         .field("--principal", "Only the requests of this SPIFFE ID.")
@@ -102,6 +106,9 @@ public final class AuditTailCommand {
     if (!isAll && given.isEmpty() && !invocation.has("--follow")) {
       // The trail grows while it is read, if only by the records of these reads.
       limit = lines;
+    } else if (given.isPresent() && invocation.has("--lines")) {
+      limit = lines;
+      trail.stopWhen(() -> shown >= lines);
     }
     long next = trail.read(given.orElseGet(() -> isAll ? 0 : trail.startOfLast(lines)), this::show);
     if (invocation.has("--follow")) {

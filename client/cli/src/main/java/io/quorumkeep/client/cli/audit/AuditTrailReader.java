@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -38,6 +39,7 @@ public final class AuditTrailReader {
   private boolean hasReadAcrossGap;
   private boolean isOldCluster;
   private long lookedAt;
+  private BooleanSupplier hasEnough = () -> false;
 
   // The period in an old cluster.
   private long first;
@@ -61,6 +63,15 @@ public final class AuditTrailReader {
     return hasReadAcrossGap;
   }
 
+  /** Reads and follows no further than to the page after which this holds. */
+  void stopWhen(BooleanSupplier condition) {
+    hasEnough = condition;
+  }
+
+  private boolean isWanted() {
+    return !hasEnough.getAsBoolean() && !invocation.terminal().out().checkError();
+  }
+
   /** Hands over page after page, up to the end of the trail. Returns where to go on. */
   public long read(long from, Consumer<List<AuditRecord>> pages) {
     long next = from;
@@ -70,14 +81,14 @@ public final class AuditTrailReader {
       pages.accept(page.getRecordsList());
       countLooks(next == 0 ? 0 : page.getNextSequence() - next, page.getNextSequence() - 1);
       next = page.getNextSequence();
-    } while (next <= page.getLastSequence() && !invocation.terminal().out().checkError());
+    } while (next <= page.getLastSequence() && isWanted());
     return next;
   }
 
   /** Hands over records as they are written, until nobody reads the output any more. */
   void follow(long from, Consumer<List<AuditRecord>> pages) throws InterruptedException {
     long next = from;
-    while (!invocation.terminal().out().checkError()) {
+    while (isWanted()) {
       Optional<ListAuditRecordsResponse> page =
           ask(request(next, PAGE).setWait(Times.duration(WAIT)));
       if (page.isPresent()) {

@@ -58,6 +58,11 @@ public final class ExportedTrail {
         throw new UsageException(flag + " needs --file or --bootstrap-servers");
       }
     }
+    for (String flag : List.of("--topic", "--kafka-property", "--kafka-config")) {
+      if (invocation.has(flag) && !invocation.has("--bootstrap-servers")) {
+        throw new UsageException(flag + " cannot be combined with --file");
+      }
+    }
     return isGiven(invocation);
   }
 

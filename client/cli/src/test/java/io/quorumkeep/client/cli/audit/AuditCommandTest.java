@@ -345,6 +345,26 @@ class AuditCommandTest {
                     .endsWith("\"chainHead\":\"" + base64 + "\"}"));
   }
 
+  @Test
+  void givenFromAndLines_whenTailed_thenItStopsAfterThatMany() {
+    assertThat(cli.run("audit", "tail", "--from=100", "-n", "2", "--no-headers")).isZero();
+
+    assertThat(cli.out().lines().map(line -> line.substring(0, 3))).containsExactly("100", "101");
+    assertThat(cluster.requests(ListAuditRecordsRequest.class)).hasSize(1);
+    assertThat(cli.run("audit", "tail", "--from=100", "-n", "1200", "-f", "-o", "json")).isZero();
+    assertThat(cli.out()).hasLineCount(1_200);
+  }
+
+  @Test
+  void givenFileAndFlagOfKafka_whenTailed_thenItIsRefused() throws IOException {
+    String file = "--file=" + write(trail.subList(0, 5));
+
+    for (String flag : List.of("--topic=t", "--kafka-property=a=b", "--kafka-config=c")) {
+      assertThat(cli.run("audit", "tail", file, flag)).isOne();
+      assertThat(cli.err()).contains("cannot be combined with --file");
+    }
+  }
+
   private int verify(Path... files) {
     List<String> arguments = new ArrayList<>(List.of("audit", "verify"));
     for (Path file : files) {
