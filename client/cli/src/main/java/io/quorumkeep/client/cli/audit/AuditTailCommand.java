@@ -46,7 +46,7 @@ public final class AuditTailCommand {
             "--lines,-n",
             "N",
             "How many of the latest records to show. Default: 20. With --from: stop after this"
-                + " many, even with --follow.")
+                + " many.")
         .last(flag -> flag.defaultsTo("20"))
         .flag("--follow,-f", "", "Keep printing new records as they are written.")
         .field("--principal", "Only the requests of this SPIFFE ID.")
@@ -107,8 +107,13 @@ public final class AuditTailCommand {
       // The trail grows while it is read, if only by the records of these reads.
       limit = lines;
     } else if (given.isPresent() && invocation.has("--lines")) {
-      limit = lines;
-      trail.stopWhen(() -> shown >= lines);
+      if (invocation.has("--follow")) {
+        // Scripts that forward the trail may pass all three flags, and must keep running.
+        invocation.message("warning: --lines has no effect with both --from and --follow");
+      } else {
+        limit = lines;
+        trail.stopWhen(() -> shown >= lines);
+      }
     }
     long next = trail.read(given.orElseGet(() -> isAll ? 0 : trail.startOfLast(lines)), this::show);
     if (invocation.has("--follow")) {

@@ -63,7 +63,7 @@ public final class AuditTrailReader {
     return hasReadAcrossGap;
   }
 
-  /** Reads and follows no further than to the page after which this holds. */
+  /** Reads no further than the page after which this holds. */
   void stopWhen(BooleanSupplier condition) {
     hasEnough = condition;
   }

@@ -351,7 +351,7 @@ class AuditCommandTest {
 
     assertThat(cli.out().lines().map(line -> line.substring(0, 3))).containsExactly("100", "101");
     assertThat(cluster.requests(ListAuditRecordsRequest.class)).hasSize(1);
-    assertThat(cli.run("audit", "tail", "--from=100", "-n", "1200", "-f", "-o", "json")).isZero();
+    assertThat(cli.run("audit", "tail", "--from=100", "-n", "1200", "-o", "json")).isZero();
     assertThat(cli.out()).hasLineCount(1_200);
   }
 
