@@ -116,6 +116,13 @@ final class HostOptions {
         Stream.of("--nodes", "--shares", "--threshold"),
         "is only for a development cluster");
     if (!exists(directory)) {
+      if (Files.isDirectory(directory.resolve("pki"))) {
+        throw new IllegalArgumentException(
+            directory
+                + " contains a development cluster, which cannot get further nodes or bundles."
+                + " Choose another --directory. To practice scaling, see \"Practice on one"
+                + " machine\" in docs/operations/members.md");
+      }
       create(directory, given, clients, messages);
       return;
     }

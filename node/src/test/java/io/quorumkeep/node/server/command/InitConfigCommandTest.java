@@ -51,6 +51,14 @@ class InitConfigCommandTest {
   }
 
   @Test
+  void givenDevelopmentCluster_whenAHostIsAdded_thenTheAdviceIsNotACeremony() {
+    assertThat(init()).isZero();
+
+    assertThat(init("--host", "127.0.0.14")).isEqualTo(1);
+    assertThat(errors.toString()).contains("a development cluster").doesNotContain("ceremony");
+  }
+
+  @Test
   void givenSomethingThatCannotBe_whenLaidOut_thenNothingIsInTheWayOfTheNextTry() throws Exception {
     assertThat(init("--port", "65535")).isEqualTo(1);
     Path file = Files.writeString(directory.resolve("passphrase"), "mine");
