@@ -96,11 +96,12 @@ class YearIT {
       assertThat(year.run("key destroy pay/k0/1 --dry-run").output())
           .containsPattern(
               "last used by \\S+/app[01] at " + LocalDate.ofInstant(year.day(48), ZoneOffset.UTC));
-      assertThat(
-              year.require(
-                  "access dry-run --principal spiffe://quorumkeep.local/app0 --resource pay/*"
-                      + " --permission retrieve-key --uses-per-day 1 -o json"))
-          .containsPattern("undecided\": ?\"[1-9]");
+      assertExit(
+          10,
+          "undecided uses",
+          year.run(
+              "access dry-run --principal spiffe://quorumkeep.local/app0 --resource pay/*"
+                  + " --permission retrieve-key --uses-per-day 1 -o json"));
       assertThat(year.require("migrate status transit -o json"))
           .contains("\"decrypted\":397,")
           .doesNotContain("INCOMPLETE");

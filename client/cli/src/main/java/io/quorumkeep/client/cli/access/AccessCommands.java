@@ -95,6 +95,11 @@ public final class AccessCommands {
     DryRunGrantResponse result = Scans.dryRun(invocation.admin(), request.build(), covered);
     covered.covered(result.getCoverage());
     covered.expectPeriod();
+    if (result.getUndecided() > 0) {
+      covered.addGap(
+          "The records or sums of the undecided uses lack what the conditions depend on, so those"
+              + " uses may change too.");
+    }
     invocation
         .output()
         .print(invocation.output().isJson() ? result : result.toBuilder().clearCoverage().build());

@@ -9,6 +9,7 @@ import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.v1.AnswerCoverage;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Tells the user which period an answer covers, and what it may lack. */
 public final class CoveredPeriod implements ScanProgress {
@@ -44,6 +45,13 @@ public final class CoveredPeriod implements ScanProgress {
             + ". Read older ones from the audit topic or files, with 'audit tail'.";
   }
 
+  /** For what a node has found, but could not evaluate. */
+  public void addGap(String gap) {
+    expectPeriod();
+    List<String> gaps = Stream.concat(gaps().stream(), Stream.of(gap)).toList();
+    all = all.toBuilder().clearGaps().addAllGaps(gaps).build();
+  }
+
   /** For questions that a node before 0.5 answers without a word about deleted records. */
   public void expectPeriod() {
     if (!all.hasEndTime() && deleted.isEmpty()) {
@@ -76,10 +84,13 @@ public final class CoveredPeriod implements ScanProgress {
   /** The same without the period, for an answer that goes on. */
   ExitCode reportGaps(Claim claim) {
     boolean needsAll = claim == Claim.NO_OTHERS;
-    List<String> gaps =
-        all.getGapsCount() > 0 || deleted.isEmpty() ? all.getGapsList() : List.of(deleted);
+    List<String> gaps = gaps();
     gaps.forEach(
         gap -> invocation.message((needsAll ? "error" : "warning") + ": INCOMPLETE. " + gap));
     return gaps.isEmpty() || !needsAll ? ExitCode.OK : ExitCode.INCOMPLETE;
+  }
+
+  private List<String> gaps() {
+    return all.getGapsCount() > 0 || deleted.isEmpty() ? all.getGapsList() : List.of(deleted);
   }
 }
