@@ -19,6 +19,8 @@ import io.quorumkeep.node.server.setup.NodeSettings;
 import io.quorumkeep.node.server.setup.ReplicaHealer;
 import io.quorumkeep.node.server.setup.ResourceStack;
 import io.quorumkeep.node.server.setup.SystemdNotifier;
+import io.quorumkeep.node.state.store.StoreException;
+import io.quorumkeep.node.state.store.rocksdb.RocksKeyValueStore;
 import io.quorumkeep.raft.HaltPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -209,9 +211,21 @@ public final class NodeSupervisor {
 
   private void compressAuditFile() {
     try {
-      AuditExportRunner.volume(config).compressOversizedFile();
+      AuditExportRunner.volume(config).compressOversizedFile(this::deleteStoreOptions);
     } catch (IOException e) {
-      LOG.error("cannot compress the audit file; move it to another volume", e);
+      LOG.error(
+          "cannot compress the audit file, and no record was lost. Free 1 MiB on its volume, or"
+              + " move the file to another one, and restart",
+          e);
+    }
+  }
+
+  private void deleteStoreOptions() {
+    try {
+      RocksKeyValueStore.deleteOptionsFiles(config.dataDirectory().resolve("store"));
+    } catch (StoreException e) {
+      // The volume may have enough space anyway, and starting the node deals with a bad store.
+      LOG.warn("cannot free space in the store", e);
     }
   }
 
@@ -219,7 +233,6 @@ public final class NodeSupervisor {
     try {
       AuditExportRunner.volume(config).makeRoom();
       quarantine.deleteIfShortOfSpace(config.dataDirectory().toFile().getUsableSpace());
-
     } catch (IOException | UncheckedIOException e) {
       LOG.warn("cannot reclaim disk space; will retry", e);
     }

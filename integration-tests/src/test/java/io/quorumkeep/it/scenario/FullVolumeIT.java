@@ -23,14 +23,15 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each node has a small volume in a mount namespace of its own. At first, one audit file fills it,
- * as release 0.4 could leave it.
+ * Each node of a formed cluster restarts on a small volume in a mount namespace of its own. One
+ * audit file fills that to the last block, as release 0.4 could leave it.
  */
 @Tag("long")
 class FullVolumeIT {
@@ -41,8 +42,12 @@ class FullVolumeIT {
         ClusterOptions.threeNodes()
             .withEnvironment("QUORUMKEEP_RAFT_ALLOW_NON_DURABLE_DIRECTORIES", "true");
     List<Path> homes = new CopyOnWriteArrayList<>();
+    AtomicBoolean isFormed = new AtomicBoolean();
     NodeLauncher mounting =
         server -> {
+          if (!isFormed.get()) {
+            return server.start();
+          }
           server
               .command()
               .addAll(
@@ -52,7 +57,8 @@ class FullVolumeIT {
                       "-rm",
                       "sh",
                       "-c",
-                      "mkdir -p data && mount -t tmpfs -o size=250m,mode=700 v data"
+                      "mv data old && mkdir data && mount -t tmpfs -o size=250m,mode=700 v data"
+                          + " && cp -a old/. data"
                           + " && ! yes $(seq 300) >data/audit.ndjson"
                           + " && wc -l <data/audit.ndjson >lines && exec \"$@\"",
                       "sh"));
@@ -71,6 +77,9 @@ class FullVolumeIT {
                   .setKeyId("card")
                   .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256)
                   .build());
+      cluster.stop();
+      isFormed.set(true);
+      cluster.start();
 
       for (int i = 0; i < 1_600; i++) {
         client

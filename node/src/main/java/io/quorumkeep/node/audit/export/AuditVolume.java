@@ -66,10 +66,12 @@ public record AuditVolume(
   }
 
   /**
-   * Call it before the sink is open. Release 0.4 did not end files early, so on a small volume the
-   * current file alone may keep the node from starting. It may be the only copy of its records.
+   * Release 0.4 did not end files early, so on a small volume the current file alone may keep the
+   * node from starting. It may be the only copy of its records. Call this before the sink is open.
+   *
+   * @param beforeCompressing frees a few blocks for the first piece, in case the volume has none
    */
-  public void compressOversizedFile() throws IOException {
+  public void compressOversizedFile(Runnable beforeCompressing) throws IOException {
     if (isShort() && file.toFile().length() > totalBytes.getAsLong() / 4) {
       LOG.warn(
           "{} fills its volume: compressing it into {}.until-*.gz. Collect and remove those files,"
@@ -77,6 +79,7 @@ public record AuditVolume(
           file,
           file.getFileName());
       try (AppendOnlyFile locked = AppendOnlyFile.open(file)) {
+        beforeCompressing.run();
         new InPlaceCompression(file, locked.content(), freeBytes).run();
       } catch (SinkException e) {
         throw new IOException(e.getMessage(), e);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.audit.export;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -17,33 +16,27 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * Moves the records of an audit file into gzipped files beside it, on a volume that has no room for
- * a copy. It works from the end, so that each piece frees the space for a larger one, and what is
- * left is an audit file at any moment.
+ * a copy. It works from the end, so that each piece frees the space for a larger one. A piece is on
+ * disk before its records are cut off, so a crash or a failed write may repeat records, but loses
+ * none.
  */
 record InPlaceCompression(Path file, FileChannel content, LongSupplier freeBytes) {
-  private static final int SMALLEST_PIECE = 1 << 20;
+  /** Compressed, so many bytes of records take two or three blocks of a file system. */
+  private static final int SMALLEST_PIECE = 1 << 16;
+
+  private static final int LONGEST_LINE = 1 << 20;
   private static final int BUFFER = 1 << 16;
   private static final Pattern SEQUENCE = Pattern.compile("\"sequence\":(\\d{1,18})");
 
   void run() throws IOException {
-    // After a run that failed, no further records are put at risk.
-    boolean mayCutFirst = !Files.exists(unfinished());
     content.truncate(FileTail.endOfLastLine(content, content.size()));
     ByteBuffer newest = ByteBuffer.wrap(lastLine());
     for (long end = content.size(); end > 0; end = content.size()) {
       long size = Math.max(SMALLEST_PIECE, freeBytes.getAsLong());
       long start = FileTail.endOfLastLine(content, end - size);
       Path piece = nextName();
-      try {
-        save(Channels.newInputStream(content.position(start)), piece);
-      } catch (IOException e) {
-        if (!mayCutFirst || end - start > 2 * SMALLEST_PIECE || !Files.exists(unfinished())) {
-          throw e;
-        }
-        saveFromMemory(start, piece);
-      }
+      save(Channels.newInputStream(content.position(start)), piece);
       content.truncate(start).force(true);
-      mayCutFirst = false;
     }
     // The sink goes on after this record. In an empty file it would repeat several pieces.
     while (newest.hasRemaining()) {
@@ -54,25 +47,8 @@ record InPlaceCompression(Path file, FileChannel content, LongSupplier freeBytes
 
   private byte[] lastLine() throws IOException {
     long end = content.size();
-    long start = Math.max(FileTail.endOfLastLine(content, end - 1), end - SMALLEST_PIECE);
+    long start = Math.max(FileTail.endOfLastLine(content, end - 1), end - LONGEST_LINE);
     return FileTail.read(content, start, (int) (end - start));
-  }
-
-  /** On a volume without any space, the newest records must give up theirs first. */
-  private void saveFromMemory(long start, Path piece) throws IOException {
-    byte[] lines = FileTail.read(content, start, (int) (content.size() - start));
-    content.truncate(start).force(true);
-    try {
-      save(new ByteArrayInputStream(lines), piece);
-    } catch (IOException e) {
-      throw new IOException(
-          "the last "
-              + lines.length
-              + " bytes of "
-              + file
-              + " were cut off, and could not be saved",
-          e);
-    }
   }
 
   private void save(InputStream lines, Path piece) throws IOException {

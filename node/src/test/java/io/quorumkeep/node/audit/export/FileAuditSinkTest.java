@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -499,16 +500,14 @@ class FileAuditSinkTest extends AuditSinkContract {
             () -> total,
             () -> total * freePercent / 100);
 
-    volume.compressOversizedFile();
+    List<Long> lengthsWhenSpaceIsFreed = new ArrayList<>();
+
+    volume.compressOversizedFile(() -> lengthsWhenSpaceIsFreed.add(file().toFile().length()));
     volume.makeRoom();
 
+    assertThat(lengthsWhenSpaceIsFreed).hasSize(isCompressed ? 1 : 0).allMatch(at -> at > length);
+    assertFilesHoldRecordsUpTo(1_500);
     List<Path> files = AuditFileReader.files(List.of(directory));
-    List<Long> kept = new ArrayList<>();
-    for (Path each : files) {
-      var unused = AuditFileReader.read(each, found -> kept.add(found.record().sequence()));
-    }
-    assertThat(kept.stream().distinct().toList())
-        .isEqualTo(LongStream.rangeClosed(1, 1_500).boxed().toList());
     assertThat(files.stream().mapToLong(each -> each.toFile().length()).sum() < length / 4)
         .isEqualTo(isCompressed);
     assertThat(files.contains(directory.resolve("audit.ndjson.until-1500.gz")))
@@ -516,5 +515,42 @@ class FileAuditSinkTest extends AuditSinkContract {
     try (AuditSink sink = newSink()) {
       assertThat(sink.openAndFindTail().sequence()).isEqualTo(1_500);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void givenPieceThatCannotBeWritten_whenCompressing_thenNoRecordIsLostAndTheNextRunGoesOn(
+      int failingPiece) throws IOException {
+    write(trail(1_500));
+    File blocker = directory.resolve(".audit-compressing").toFile();
+    AtomicInteger pieces = new AtomicInteger();
+    LongSupplier free =
+        () -> {
+          if (pieces.incrementAndGet() == failingPiece) {
+            assertThat(blocker.mkdir()).isTrue();
+          }
+          return 0;
+        };
+
+    try (AppendOnlyFile locked = AppendOnlyFile.open(file())) {
+      InPlaceCompression compression = new InPlaceCompression(file(), locked.content(), free);
+      assertThatThrownBy(compression::run).isInstanceOf(IOException.class);
+      assertFilesHoldRecordsUpTo(1_500);
+
+      Files.delete(blocker.toPath());
+      compression.run();
+    }
+
+    assertFilesHoldRecordsUpTo(1_500);
+    assertThat(Files.readAllLines(file())).hasSize(1);
+  }
+
+  private void assertFilesHoldRecordsUpTo(long last) throws IOException {
+    List<Long> kept = new ArrayList<>();
+    for (Path each : AuditFileReader.files(List.of(directory))) {
+      var unused = AuditFileReader.read(each, found -> kept.add(found.record().sequence()));
+    }
+    assertThat(kept.stream().distinct().toList())
+        .isEqualTo(LongStream.rangeClosed(1, last).boxed().toList());
   }
 }

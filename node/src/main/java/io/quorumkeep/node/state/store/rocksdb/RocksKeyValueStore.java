@@ -6,6 +6,7 @@ import io.quorumkeep.node.state.store.RowReader;
 import io.quorumkeep.node.state.store.StoreException;
 import io.quorumkeep.node.state.store.Table;
 import io.quorumkeep.raft.HaltPolicy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -80,6 +81,20 @@ public final class RocksKeyValueStore implements KeyValueStore {
     RocksKeyValueStore store = open(root, tuning);
     store.failures.reportDamageTo(haltPolicy);
     return store;
+  }
+
+  /**
+   * Frees a little space without writing anything. RocksDB saves its options in a new file whenever
+   * it is opened, and needs none of the earlier ones.
+   *
+   * @throws StoreException if the store is in use or damaged
+   */
+  public static void deleteOptionsFiles(Path root) {
+    if (Files.isDirectory(root)) {
+      try (StoreDirectory directory = StoreDirectory.lock(root)) {
+        directory.deleteOptionsFiles();
+      }
+    }
   }
 
   private static RocksKeyValueStore open(StoreDirectory directory, RocksTuning tuning) {

@@ -35,6 +35,7 @@ final class StoreDirectory implements AutoCloseable {
   private static final String LIVE_BEING_WRITTEN = "LIVE.tmp";
   private static final String LOCK = "LOCK";
   private static final String DATABASE_PREFIX = "db-";
+  private static final String OPTIONS_PREFIX = "OPTIONS-";
 
   private final Path root;
   private final FileChannel lockChannel;
@@ -127,6 +128,20 @@ final class StoreDirectory implements AutoCloseable {
     }
   }
 
+  void deleteOptionsFiles() {
+    try {
+      for (Path database : databases()) {
+        for (Path file : filesOf(database)) {
+          if (file.getFileName().toString().startsWith(OPTIONS_PREFIX)) {
+            Files.delete(file);
+          }
+        }
+      }
+    } catch (IOException e) {
+      throw RocksFailures.during("delete the options files in " + root, e);
+    }
+  }
+
   /** Removes a directory of files, if it is there. */
   void remove(Path directory) {
     if (!Files.exists(directory)) {
@@ -184,7 +199,9 @@ final class StoreDirectory implements AutoCloseable {
 
   private static boolean isDatabaseFile(Path file) {
     String name = file.getFileName().toString();
-    return name.equals("CURRENT") || name.startsWith("MANIFEST-") || name.startsWith("OPTIONS-");
+    return name.equals("CURRENT")
+        || name.startsWith("MANIFEST-")
+        || name.startsWith(OPTIONS_PREFIX);
   }
 
   /**

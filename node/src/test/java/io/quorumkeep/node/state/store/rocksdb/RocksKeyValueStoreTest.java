@@ -48,6 +48,35 @@ class RocksKeyValueStoreTest extends KeyValueStoreContract {
   }
 
   @Test
+  void givenClosedStore_whenItsOptionsFilesAreDeleted_thenSpaceIsFreedAndItsRowsAreThere()
+      throws Exception {
+    Path root = temporary.resolve("full");
+    byte[] row = {1};
+    try (KeyValueStore full = RocksKeyValueStore.open(root, SMALL)) {
+      try (KeyValueStore.Batch batch = full.begin()) {
+        batch.put(Table.KEYS, row, row);
+        batch.commit();
+      }
+      assertThatThrownBy(() -> RocksKeyValueStore.deleteOptionsFiles(root))
+          .hasMessageContaining("in use");
+    }
+    long before = bytesIn(root);
+
+    RocksKeyValueStore.deleteOptionsFiles(root);
+
+    assertThat(before - bytesIn(root)).isGreaterThan(32 << 10);
+    try (KeyValueStore reopened = RocksKeyValueStore.open(root, SMALL)) {
+      assertThat(reopened.get(Table.KEYS, row)).isEqualTo(row);
+    }
+  }
+
+  private static long bytesIn(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files.mapToLong(file -> file.toFile().length()).sum();
+    }
+  }
+
+  @Test
   void givenFileWithAnIndexOfMegabytes_whenRowsAreRead_thenTheIndexStaysInTheCache()
       throws RocksDBException {
     // A row fills a block, and the index repeats the 1 KiB that all keys begin with.
