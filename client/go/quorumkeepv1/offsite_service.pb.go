@@ -490,7 +490,10 @@ type ConfirmOffsiteRequest struct {
 	// OffsiteStatus.recovery_keys; at most 32. The mark counts only if a node is configured with one.
 	RecoveryKeys []string `protobuf:"bytes,12,rep,name=recovery_keys,json=recoveryKeys,proto3" json:"recovery_keys,omitempty"`
 	// The follower has checked the size of that base, and rereads its content.
-	BaseChecked   bool `protobuf:"varint,13,opt,name=base_checked,json=baseChecked,proto3" json:"base_checked,omitempty"`
+	BaseChecked bool `protobuf:"varint,13,opt,name=base_checked,json=baseChecked,proto3" json:"base_checked,omitempty"`
+	// The follower is about to add a base with this log index, which a recovery key of the archive may
+	// not open. The mark is withdrawn, and no earlier base counts again. audit_sequence must be 0.
+	NextBaseIndex int64 `protobuf:"varint,14,opt,name=next_base_index,json=nextBaseIndex,proto3" json:"next_base_index,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -616,6 +619,13 @@ func (x *ConfirmOffsiteRequest) GetBaseChecked() bool {
 	return false
 }
 
+func (x *ConfirmOffsiteRequest) GetNextBaseIndex() int64 {
+	if x != nil {
+		return x.NextBaseIndex
+	}
+	return 0
+}
+
 type ConfirmOffsiteResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The archive's mark.
@@ -624,7 +634,7 @@ type ConfirmOffsiteResponse struct {
 	OldestNeededEpoch int32 `protobuf:"varint,2,opt,name=oldest_needed_epoch,json=oldestNeededEpoch,proto3" json:"oldest_needed_epoch,omitempty"`
 	// The archive needs a new base unless each of these opens it.
 	RecoveryKeys []string `protobuf:"bytes,3,rep,name=recovery_keys,json=recoveryKeys,proto3" json:"recovery_keys,omitempty"`
-	// A drill has failed, so only a base from this log index on counts.
+	// Only a base from this log index on counts, for example because a drill has failed.
 	MinBaseIndex  int64 `protobuf:"varint,4,opt,name=min_base_index,json=minBaseIndex,proto3" json:"min_base_index,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1018,7 +1028,7 @@ const file_quorumkeep_v1_offsite_service_proto_rawDesc = "" +
 	"\x18SetOffsitePolicyResponse\x12A\n" +
 	"\aoffsite\x18\x01 \x01(\x0e2\".quorumkeep.v1.OffsiteConfirmationH\x00R\aoffsite\x88\x01\x01B\n" +
 	"\n" +
-	"\b_offsite\"\xea\x03\n" +
+	"\b_offsite\"\x9c\x04\n" +
 	"\x15ConfirmOffsiteRequest\x12\x1e\n" +
 	"\aarchive\x18\x01 \x01(\tB\x04\xe8\xe0\x18\x01R\aarchive\x12#\n" +
 	"\n" +
@@ -1038,7 +1048,8 @@ const file_quorumkeep_v1_offsite_service_proto_rawDesc = "" +
 	"\n" +
 	"base_index\x18\v \x01(\x03B\x04\xf8\xe0\x18\x10R\tbaseIndex\x12)\n" +
 	"\rrecovery_keys\x18\f \x03(\tB\x04\xf8\xe0\x18\x10R\frecoveryKeys\x12'\n" +
-	"\fbase_checked\x18\r \x01(\bB\x04\xf8\xe0\x18\x11R\vbaseChecked\"\xc2\x01\n" +
+	"\fbase_checked\x18\r \x01(\bB\x04\xf8\xe0\x18\x11R\vbaseChecked\x120\n" +
+	"\x0fnext_base_index\x18\x0e \x01(\x03B\b\xe8\xe0\x18\x01\xf8\xe0\x18\x11R\rnextBaseIndex\"\xc2\x01\n" +
 	"\x16ConfirmOffsiteResponse\x12-\n" +
 	"\x12confirmed_sequence\x18\x01 \x01(\x03R\x11confirmedSequence\x12.\n" +
 	"\x13oldest_needed_epoch\x18\x02 \x01(\x05R\x11oldestNeededEpoch\x12#\n" +

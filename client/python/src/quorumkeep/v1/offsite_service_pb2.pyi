@@ -93,7 +93,7 @@ class SetOffsitePolicyResponse(_message.Message):
     def __init__(self, offsite: _Optional[_Union[_resources_pb2.OffsiteConfirmation, str]] = ...) -> None: ...
 
 class ConfirmOffsiteRequest(_message.Message):
-    __slots__ = ("archive", "archive_id", "cluster_id", "log_index", "audit_sequence", "chain_head", "epochs", "damaged", "location", "local_disk", "base_index", "recovery_keys", "base_checked")
+    __slots__ = ("archive", "archive_id", "cluster_id", "log_index", "audit_sequence", "chain_head", "epochs", "damaged", "location", "local_disk", "base_index", "recovery_keys", "base_checked", "next_base_index")
     ARCHIVE_FIELD_NUMBER: _ClassVar[int]
     ARCHIVE_ID_FIELD_NUMBER: _ClassVar[int]
     CLUSTER_ID_FIELD_NUMBER: _ClassVar[int]
@@ -107,6 +107,7 @@ class ConfirmOffsiteRequest(_message.Message):
     BASE_INDEX_FIELD_NUMBER: _ClassVar[int]
     RECOVERY_KEYS_FIELD_NUMBER: _ClassVar[int]
     BASE_CHECKED_FIELD_NUMBER: _ClassVar[int]
+    NEXT_BASE_INDEX_FIELD_NUMBER: _ClassVar[int]
     archive: str
     archive_id: str
     cluster_id: str
@@ -120,7 +121,8 @@ class ConfirmOffsiteRequest(_message.Message):
     base_index: int
     recovery_keys: _containers.RepeatedScalarFieldContainer[str]
     base_checked: bool
-    def __init__(self, archive: _Optional[str] = ..., archive_id: _Optional[str] = ..., cluster_id: _Optional[str] = ..., log_index: _Optional[int] = ..., audit_sequence: _Optional[int] = ..., chain_head: _Optional[bytes] = ..., epochs: _Optional[_Iterable[int]] = ..., damaged: bool = ..., location: _Optional[str] = ..., local_disk: bool = ..., base_index: _Optional[int] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., base_checked: bool = ...) -> None: ...
+    next_base_index: int
+    def __init__(self, archive: _Optional[str] = ..., archive_id: _Optional[str] = ..., cluster_id: _Optional[str] = ..., log_index: _Optional[int] = ..., audit_sequence: _Optional[int] = ..., chain_head: _Optional[bytes] = ..., epochs: _Optional[_Iterable[int]] = ..., damaged: bool = ..., location: _Optional[str] = ..., local_disk: bool = ..., base_index: _Optional[int] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., base_checked: bool = ..., next_base_index: _Optional[int] = ...) -> None: ...
 
 class ConfirmOffsiteResponse(_message.Message):
     __slots__ = ("confirmed_sequence", "oldest_needed_epoch", "recovery_keys", "min_base_index")

@@ -47,6 +47,8 @@ final class ArchiverFixture implements ArchivedCluster {
   final List<String> log = new ArrayList<>();
   final AtomicLong confirmedSequence = new AtomicLong();
 
+  ConfirmOffsiteRequest lastConfirmation = ConfirmOffsiteRequest.getDefaultInstance();
+
   /** A base is not complete before this is. */
   CompletableFuture<?> baseGate = CompletableFuture.completedFuture(null);
 
@@ -79,6 +81,14 @@ final class ArchiverFixture implements ArchivedCluster {
               archiver.step();
               return condition.call();
             });
+  }
+
+  void pass(Duration time) {
+    now = now.plus(time);
+  }
+
+  boolean hasFoundDamage() {
+    return log.stream().anyMatch(line -> line.contains("is damaged"));
   }
 
   void catchUp() {
@@ -136,6 +146,7 @@ final class ArchiverFixture implements ArchivedCluster {
 
   @Override
   public CompletableFuture<ConfirmOffsiteResponse> confirm(ConfirmOffsiteRequest request) {
+    lastConfirmation = request;
     confirmedSequence.accumulateAndGet(request.getAuditSequence(), Math::max);
     return call(SingleNode.ADMIN, request);
   }

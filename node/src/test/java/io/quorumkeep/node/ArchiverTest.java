@@ -517,6 +517,75 @@ class ArchiverTest {
     archiver.runUntil(() -> archive.requireHead().catalog().bases().size() == 2);
   }
 
+  @Test
+  void givenLateConfirmationOfASecondArchiver_whenABaseLacksItsRecoveryKey_thenItDoesNotCount()
+      throws IOException {
+    ArchiverFixture second = newArchiver(2);
+    second.baseGate = new CompletableFuture<>();
+    node.recipients(RecoveryFixture.ec("secp384r1"));
+    archiver.baseGate = new CompletableFuture<>();
+    node.advance(Duration.ofDays(2));
+    archiver.runUntil(() -> archiver.baseGate.getNumberOfDependents() > 0);
+    second.catchUp();
+    archiver.baseGate.complete(null);
+    archiver.runUntil(() -> archive.requireHead().catalog().bases().size() == 2);
+
+    second.confirm(second.lastConfirmation).join();
+
+    assertThat(second.lastConfirmation.getRecoveryKeysList()).hasSize(1);
+    assertThat(mark().confirmedAt()).isNull();
+    assertThat(offsite().problemOf(mark())).isPresent();
+    archiver.runUntil(() -> mark().sequence() == node.auditSequence());
+    assertThat(mark().archive().recoveryKeys()).isEqualTo(node.sealer().names());
+  }
+
+  @Test
+  void givenBaseWithTheSameRecoveryKey_whenItIsAdded_thenTheMarkWasNeverWithdrawn()
+      throws IOException {
+    node.advance(Duration.ofDays(2));
+
+    archiver.runUntil(() -> archive.requireHead().catalog().bases().size() == 2);
+
+    assertThat(mark().archive().minBaseIndex()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 20})
+  @Tag("slow")
+  void givenNewSegmentsOfASecondArchiverWereLost_whenOneIsWrittenAgain_thenTheNextRoundFindsIt(
+      int lostSegments) throws IOException {
+    archiver.baseGate = new CompletableFuture<>();
+    // Rereading the whole archive must take many rounds.
+    for (long left = 1_000; left > 0; left--) {
+      appendCatalog(SingleNode.CLUSTER_ID, archive.requireHead().catalog().end());
+    }
+    archiver.pace = Duration.ofSeconds(61);
+    writeSegments(archiver, 1);
+    long lost = archive.requireHead().number() + 1;
+    for (int i = 0; i <= lostSegments; i++) {
+      appendCatalog(SingleNode.CLUSTER_ID, archive.requireHead().catalog().end());
+    }
+    for (int i = 0; i < lostSegments; i++) {
+      Files.delete(segment(lost + i));
+    }
+    archiver.pace = Duration.ZERO;
+    createKey();
+    archiver.runUntil(() -> Files.exists(segment(lost)));
+
+    // A round begins each minute, and the first may begin before the archiver has seen the head.
+    for (int seconds = 0; seconds < 130 && !archiver.hasFoundDamage(); seconds += 10) {
+      archiver.pass(Duration.ofSeconds(10));
+      createKey();
+      archiver.runUntil(
+          () ->
+              archiver.hasFoundDamage()
+                  || archiver.confirmedSequence.get() == node.auditSequence());
+    }
+
+    assertThat(archiver.hasFoundDamage()).isTrue();
+    archiver.runUntil(() -> mark().confirmedAt() == null);
+  }
+
   private OffsiteMark mark() {
     return offsite().mark("archives/main");
   }

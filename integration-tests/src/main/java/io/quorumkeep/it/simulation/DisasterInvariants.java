@@ -19,7 +19,6 @@ import io.quorumkeep.node.domain.KeyVersionName;
 import io.quorumkeep.node.domain.key.Key;
 import io.quorumkeep.node.domain.key.KeyVersion;
 import io.quorumkeep.node.domain.key.WrappedMaterial;
-import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.offsite.SiteLoss;
 import io.quorumkeep.node.keys.seal.EmptyEpochStore;
 import io.quorumkeep.node.keys.seal.EpochStore;
@@ -105,9 +104,10 @@ final class DisasterInvariants {
 
   /** As {@code cluster status} decides it. */
   boolean saysNoneLost() {
-    OffsiteState offsite = world.truth().state().offsite();
-    return new SiteLoss(offsite, 0, world.truth().state().cluster().logTime()).keys().kind()
-        == SiteLoss.Kind.NONE;
+    var state = world.truth().state();
+    SiteLoss loss =
+        new SiteLoss(state.offsite(), state.erasure().epoch(), 0, state.cluster().logTime());
+    return loss.keys().kind() == SiteLoss.Kind.NONE;
   }
 
   /** The log learns of a node's configuration a moment late, and status shows what it knows. */

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ final class ArchiveChecker {
   private static final int MAX_READS = 100;
   private static final int MAX_READ_BYTES = 16 << 20;
 
+  private static final int MAX_OVERTAKEN = 1_000;
+  private static final int OVERTAKEN_PER_ROUND = 10;
+
   /** With the backoff, so many failed rounds take over half a minute. */
   private static final int LASTING_FAILURES = 10;
 
@@ -29,6 +34,7 @@ final class ArchiveChecker {
   private final Duration interval;
   private final ArchiverTask<Round> task;
   private final AtomicInteger failures = new AtomicInteger();
+  private final Queue<Long> overtaken = new ArrayBlockingQueue<>(MAX_OVERTAKEN);
   private @Nullable Progress progress;
   private ArchiveCatalog.@Nullable Base damaged;
   private ArchiveCatalog.@Nullable Base lastChecked;
@@ -77,6 +83,15 @@ final class ArchiveChecker {
       damaged = base;
       ports.log().accept("warning: the archive is damaged, and needs a new base: " + damage);
     }
+  }
+
+  /**
+   * A segment that was written in place of a lost one hides the loss from a listing, and rereading
+   * all segments takes many rounds. So the next round reads this one and its successor first.
+   */
+  void checkSuccessor(long segment) {
+    // If the queue is full, the link is checked when its turn comes.
+    var unused = overtaken.offer(segment);
   }
 
   /** Ends and starts rounds. {@code catalog} is that of segment {@code last}. */
@@ -148,10 +163,21 @@ final class ArchiveChecker {
     }
     long first = base.firstSegment();
     long listed = list(from == null ? first : from.listFrom(), last);
+    readOvertaken(first);
     Link start = new Link(first, null);
     Link read = from == null ? start : read(from.readFrom(), last);
     return new Progress(
         base, reader, listed > last ? first : listed, read.segment() > last ? start : read);
+  }
+
+  /** Only one round runs at a time, and a segment stays queued if reading it fails. */
+  private void readOvertaken(long first) throws IOException {
+    overtaken.removeIf(segment -> segment < first);
+    for (int i = 0; i < OVERTAKEN_PER_ROUND && !overtaken.isEmpty(); i++) {
+      long segment = overtaken.element();
+      var unused = read(new Link(segment, null), segment + 1);
+      overtaken.remove();
+    }
   }
 
   /** Checks that segments exist, and returns the first that it left out. */

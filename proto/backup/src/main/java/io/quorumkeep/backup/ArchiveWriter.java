@@ -9,21 +9,27 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Appends to the chain of a backup archive, which other writers may be appending to as well. */
 final class ArchiveWriter {
 
-  /** Three heartbeats. After a longer pause, another archiver may be far ahead. */
-  private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+  /**
+   * A segment's number may be free because the store has lost another archiver's segment. Only a
+   * listing then shows that the archive goes on behind it.
+   */
+  private static final Duration LISTING_INTERVAL = Duration.ofSeconds(30);
 
   private final BackupArchive archive;
   private final InstantSource clock;
   private final String newId;
+  private final LongConsumer overtaken;
   private String id = "";
   private @Nullable ArchiveSegment head;
+  private @Nullable ArchiveSegment lastWritten;
   private boolean current;
-  private Instant headSeenAt = Instant.EPOCH;
+  private Instant listedAt = Instant.EPOCH;
   private boolean lacksBase;
 
   /** The store responds, but no longer has the archive's end. A new base cannot repair that. */
@@ -35,7 +41,14 @@ final class ArchiveWriter {
     }
   }
 
-  ArchiveWriter(BackupArchive archive, String newId, InstantSource clock) {
+  /**
+   * Creates a writer.
+   *
+   * @param overtaken gets the number of a segment of this writer, if the archive goes on behind it
+   *     and the writer has not seen that the next segment continues it
+   */
+  ArchiveWriter(BackupArchive archive, String newId, InstantSource clock, LongConsumer overtaken) {
+    this.overtaken = overtaken;
     this.archive = archive;
     this.newId = newId;
     this.clock = clock;
@@ -55,13 +68,13 @@ final class ArchiveWriter {
     return head == null ? null : head.catalog();
   }
 
-  /** Reads the head, unless a recent append is known to have written it. */
+  /** Reads the head, unless this writer has written it and has listed the archive recently. */
   void refresh() throws IOException {
-    if (current && clock.instant().isBefore(headSeenAt.plus(MAX_PAUSE))) {
+    if (current && clock.instant().isBefore(listedAt.plus(LISTING_INTERVAL))) {
       return;
     }
     current = false;
-    headSeenAt = clock.instant();
+    listedAt = clock.instant();
     ArchiveSegment last = readHead();
     if (last != null && last.isClosingMarker()) {
       throw new BackupException(
@@ -80,9 +93,20 @@ final class ArchiveWriter {
     if (last != null) {
       lacksBase = lacksBase(last);
       archive.folderOf(last.number()).sync();
+      noteOtherWriter(last);
     }
     head = last;
     current = true;
+  }
+
+  private void noteOtherWriter(ArchiveSegment last) {
+    ArchiveSegment own = lastWritten;
+    if (own != null && own.number() < last.number()) {
+      lastWritten = null;
+      if (!last.previous().equals(own.digest())) {
+        overtaken.accept(own.number());
+      }
+    }
   }
 
   /** Whether the keys of the newest base were gone when the head was last read or written. */
@@ -144,17 +168,14 @@ final class ArchiveWriter {
     ArchiveSegment segment =
         new ArchiveSegment(segments() + 1, before == null ? "" : before.digest(), next, "", chunk);
     current = false;
-    Instant began = clock.instant();
-    // The number may be free because it was pruned, which happens to bases first, or because the
-    // store has lost it. A segment in such a hole is not the head, and must not be confirmed.
-    if (archive.put(segment)
-        && before != null
-        && clock.instant().isBefore(headSeenAt.plus(MAX_PAUSE))
-        && hasNewestBase(before.catalog())) {
-      head = segment;
-      headSeenAt = began;
-      current = true;
-      lacksBase = false;
+    if (archive.put(segment)) {
+      lastWritten = segment;
+      // The number may also be free because it was pruned, which happens to bases first.
+      if (before != null && hasNewestBase(before.catalog())) {
+        head = segment;
+        current = true;
+        lacksBase = false;
+      }
     }
     refresh();
   }

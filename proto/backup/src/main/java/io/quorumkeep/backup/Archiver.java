@@ -11,8 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -46,11 +44,8 @@ public final class Archiver {
   private final ArchiverTask<Void> write;
   private final ArchiverTask<Confirmed> confirm;
 
-  /** The recovery keys in the last answered confirmation, and in all that were sent since. */
-  private final Set<String> claimedKeys = new TreeSet<>();
-
   private Confirmed confirmed =
-      new Confirmed(0, false, Set.of(), ConfirmOffsiteResponse.getDefaultInstance());
+      new Confirmed(0, false, ConfirmOffsiteResponse.getDefaultInstance());
 
   /**
    * The archiver's environment.
@@ -93,8 +88,7 @@ public final class Archiver {
   }
 
   /** The last segment that the cluster knows of, and what the cluster needs of the archive. */
-  private record Confirmed(
-      long segment, boolean damaged, Set<String> keys, ConfirmOffsiteResponse needs) {
+  private record Confirmed(long segment, boolean damaged, ConfirmOffsiteResponse needs) {
     int neededEpoch() {
       return needs.getOldestNeededEpoch();
     }
@@ -105,11 +99,12 @@ public final class Archiver {
     this.ports = ports;
     this.settings = settings;
     this.location = ArchiveLocation.of(ports.store());
-    this.writer = new ArchiveWriter(archive, settings.newArchiveId(), ports.clock());
+    this.checker = new ArchiveChecker(archive, ports, settings.checkInterval());
+    this.writer =
+        new ArchiveWriter(archive, settings.newArchiveId(), ports.clock(), checker::checkSuccessor);
     this.shipper = new LogShipper(archive, writer, ports);
     this.baseJob = new BaseBackupJob(archive, ports);
     this.pruner = new ArchivePruner(archive, ports);
-    this.checker = new ArchiveChecker(archive, ports, settings.checkInterval());
     this.ends = new EndMarkers(archive, ports);
     this.recipients = new ArchiveRecipients(archive, ports.cluster());
     this.write = new ArchiverTask<>("write to " + ports.store(), MAX_BACKOFF, ports);
@@ -164,7 +159,7 @@ public final class Archiver {
           catalog().newestBase().orElseThrow(), "the keys of its newest base are missing");
     }
     if (shipper.hasCheckedCluster() && (checker.hasResult() || catalog().bases().isEmpty())) {
-      confirm(checker.isDamaged() ? confirmation(/* damaged= */ true) : confirmationOfEnd());
+      confirm(report(pending));
     }
     // No secret is stored before the cluster knows the archive: an erasure would not wait for it.
     if (confirmed.segment() > 0) {
@@ -175,9 +170,7 @@ public final class Archiver {
   }
 
   private void maintain(ArchiveCatalog.@Nullable Base pending) throws IOException {
-    // Nodes may have different recovery keys. If the new base lacks one, the cluster learns it
-    // first.
-    if (pending != null && baseJob.isComplete() && baseJob.recipients().containsAll(claimedKeys)) {
+    if (pending != null && baseJob.isComplete() && !mustAnnounce(pending)) {
       commit(pending);
     }
     if (shipper.isPurged(catalog())) {
@@ -195,6 +188,18 @@ public final class Archiver {
       writer.append(catalog().withOldestEpoch(pruner.oldestEpoch()), null);
       ports.log().accept("destroyed the secrets before epoch " + pruner.oldestEpoch());
     }
+  }
+
+  /**
+   * Nodes may have different recovery keys, so a new base may lack one that opens the archive now.
+   * Any archiver may have confirmed that key, or may be about to. So before such a base is added,
+   * the log must stop counting the earlier ones. The keys of a damaged base may be unreadable.
+   */
+  private boolean mustAnnounce(ArchiveCatalog.Base complete) throws IOException {
+    return Feature.CHECKED_BASES.isEnabledAt(shipper.featureLevel())
+        && !catalog().bases().isEmpty()
+        && Math.max(newestBaseIndex(), confirmed.needs().getMinBaseIndex()) < complete.index()
+        && (checker.isDamaged() || !baseJob.recipients().containsAll(recipients.of(catalog())));
   }
 
   private boolean needsBase() throws IOException {
@@ -243,29 +248,32 @@ public final class Archiver {
 
   /** A confirmation is a log entry, which leads to the next segment. That is the heartbeat. */
   private void confirm(Report report) {
-    Confirmed answered = confirm.poll();
-    if (answered != null) {
-      confirmed = answered;
-      claimedKeys.retainAll(answered.keys());
-    }
+    confirmed = Objects.requireNonNullElse(confirm.poll(), confirmed);
     long segment = writer.segments();
     boolean damaged = report.damaged();
-    Set<String> keys = new TreeSet<>(report.request().getRecoveryKeysList());
     boolean isNews =
         confirmed.segment() < segment
             || confirmed.damaged() != damaged
-            || !keys.containsAll(claimedKeys);
+            || confirmed.needs().getMinBaseIndex() < report.request().getNextBaseIndex();
     if (confirm.isReady() && isNews) {
-      claimedKeys.addAll(keys);
       confirm.start(
           ports
               .cluster()
               .confirm(report.request().build())
-              .thenApply(response -> new Confirmed(segment, damaged, keys, response)));
+              .thenApply(response -> new Confirmed(segment, damaged, response)));
     }
   }
 
   private record Report(boolean damaged, ConfirmOffsiteRequest.Builder request) {}
+
+  private Report report(ArchiveCatalog.@Nullable Base pending) throws IOException {
+    if (pending != null && baseJob.isComplete() && mustAnnounce(pending)) {
+      Report announcement = confirmation(checker.isDamaged());
+      announcement.request().setNextBaseIndex(pending.index());
+      return announcement;
+    }
+    return checker.isDamaged() ? confirmation(/* damaged= */ true) : confirmationOfEnd();
+  }
 
   /** Registers the archive, and confirms no record. */
   private Report confirmation(boolean damaged) {
@@ -302,19 +310,10 @@ public final class Archiver {
             .request()
             .setBaseChecked(Feature.CHECKED_BASES.isEnabledAt(shipper.featureLevel()))
             .setBaseIndex(newestBaseIndex())
-            .addAllRecoveryKeys(lastingRecipients());
+            .addAllRecoveryKeys(recipients.of(catalog()));
       }
     }
     return report;
-  }
-
-  /** The recovery keys that open the archive, and still will when a complete base is added. */
-  private Set<String> lastingRecipients() throws IOException {
-    Set<String> keys = new TreeSet<>(recipients.of(catalog()));
-    if (baseJob.isComplete()) {
-      keys.retainAll(baseJob.recipients());
-    }
-    return keys;
   }
 
   private ArchiveCatalog catalog() {

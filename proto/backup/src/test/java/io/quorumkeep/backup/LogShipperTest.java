@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,9 +29,14 @@ class LogShipperTest {
       throws IOException {
     BackupArchive archive = new BackupArchive(new DirectoryFolder(directory));
     Path hole = directory.resolve("log/0000000000000000/0000000000000002");
+    List<Long> overtaken = new ArrayList<>();
     // Writing that segment takes a minute.
     ArchiveWriter writer =
-        new ArchiveWriter(archive, "id", () -> Instant.ofEpochSecond(Files.exists(hole) ? 60 : 0));
+        new ArchiveWriter(
+            archive,
+            "id",
+            () -> Instant.ofEpochSecond(Files.exists(hole) ? 60 : 0),
+            overtaken::add);
     archive.createFolder(baseOf(1)).putIfAbsent(BackupFiles.KEYS, new byte[1]);
     ArchiveCatalog catalog = ArchiveCatalog.startingAt(baseOf(1)).withBase(baseOf(1));
     writer.append(catalog, null);
@@ -39,6 +45,7 @@ class LogShipperTest {
     writer.append(catalog, null);
 
     assertThat(writer.segments()).isEqualTo(3);
+    assertThat(overtaken).containsExactly(2L);
   }
 
   @Test
@@ -46,7 +53,7 @@ class LogShipperTest {
       @TempDir Path directory) throws IOException {
     ObjectStore store = new DirectoryFolder(directory);
     BackupArchive archive = new BackupArchive(store);
-    ArchiveWriter writer = new ArchiveWriter(archive, "id", () -> Instant.EPOCH);
+    ArchiveWriter writer = new ArchiveWriter(archive, "id", () -> Instant.EPOCH, segment -> {});
     archive.createFolder(baseOf(3)).putIfAbsent(BackupFiles.KEYS, new byte[1]);
     writer.append(ArchiveCatalog.startingAt(baseOf(1)).withBase(baseOf(3)), null);
     Archiver.Ports ports =

@@ -66,7 +66,11 @@ public final class ClusterOperations {
     return !Feature.OFFSITE_POLICY.isEnabledAt(status.getFeatureLevel())
         ? status
         : status.toBuilder()
-            .setOffsite(OffsiteMessages.status(deps.queries().offsite(), status.getAuditSequence()))
+            .setOffsite(
+                OffsiteMessages.status(
+                    deps.queries().offsite(),
+                    deps.queries().erasure().epoch(),
+                    status.getAuditSequence()))
             .build();
   }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class OffsiteMessages {
   private OffsiteMessages() {}
 
-  static OffsiteStatus status(OffsiteRule rule, long auditSequence) {
+  static OffsiteStatus status(OffsiteRule rule, int epoch, long auditSequence) {
     OffsiteState state = rule.state();
     long confirmed = state.confirmedSequence();
     OffsiteStatus.Builder out =
@@ -35,7 +35,7 @@ final class OffsiteMessages {
             .setWaivedVersions(rule.waiting().waived(state))
             .setUnconfirmedOlderVersions(
                 state.hasPolicy() && confirmed < state.backlog().released());
-    SiteLoss loss = new SiteLoss(state, rule.waiting().waived(state), rule.now());
+    SiteLoss loss = new SiteLoss(state, epoch, rule.waiting().waived(state), rule.now());
     out.setKeyLoss(message(loss.keys())).setChangeLoss(message(loss.changes()));
     set(state.confirmedAt(), out::setConfirmTime);
     set(waiverEnd(rule), out::setWaiverEndTime);

@@ -138,10 +138,11 @@ public final class OffsiteOperations {
           "be the ID of a cluster");
       require(request.getLogIndex() >= 0, "log_index", "not be negative");
       require(request.getAuditSequence() >= 0, "audit_sequence", "not be negative");
+      boolean withdraws = request.getDamaged() || request.getNextBaseIndex() > 0;
       require(
-          !request.getDamaged() || request.getAuditSequence() == 0,
+          !withdraws || request.getAuditSequence() == 0,
           "audit_sequence",
-          "be 0 for a damaged archive");
+          "be 0 for a damaged archive, and with next_base_index");
       require(
           request.getEpochsCount() <= MAX_EPOCHS
               && request.getEpochsList().stream().allMatch(epoch -> epoch > 0),
@@ -159,15 +160,12 @@ public final class OffsiteOperations {
               .with(archive(request));
       return new ParsedRequest.ChangeOffsite(
           new OffsiteCommand.Confirm(
-              report,
-              request.getClusterId(),
-              head(request),
-              settled.commitment(),
-              request.getDamaged()));
+              report, request.getClusterId(), head(request), settled.commitment(), withdraws));
     }
 
     private static ArchiveReport archive(ConfirmOffsiteRequest request) {
       require(request.getBaseIndex() >= 0, "base_index", "not be negative");
+      require(request.getNextBaseIndex() >= 0, "next_base_index", "not be negative");
       require(
           request.getRecoveryKeysCount() <= RecoveryKeys.MAX,
           "recovery_keys",
@@ -179,7 +177,7 @@ public final class OffsiteOperations {
           request.getRecoveryKeysList().stream()
               .map(key -> RequestFieldParser.text("recovery_keys", key, RecoveryKeyName.MAX_LENGTH))
               .toList(),
-          0,
+          request.getNextBaseIndex(),
           request.getBaseChecked());
     }
 

@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param localDisk whether it is a directory on a disk of the archiver's machine
  * @param baseIndex of the newest base; 0 if the archiver does not say
  * @param recoveryKeys each of them opens all that a restore from that base needs
- * @param minBaseIndex set by the log when damage is found or a key's name is reused: no earlier
- *     base counts
+ * @param minBaseIndex no earlier base counts. The log raises it when damage is found, when a key's
+ *     name is reused, and when an archiver announces a base for other recovery keys
  * @param baseChecked whether the archiver has checked the size of that base, and rereads it
  */
 public record ArchiveReport(
@@ -40,9 +40,10 @@ public record ArchiveReport(
           : Optional.of("it may open only with a removed recovery key");
     }
     if (baseIndex < minBaseIndex) {
-      return configured.reused().isEmpty()
+      return configured.reused().isEmpty() && configured.ofAllMembers().equals(configured.exposed())
           ? Optional.of("a check or a drill found it damaged")
-          : Optional.of("it was found damaged, or opens only with a former recovery key");
+          : Optional.of(
+              "it was found damaged, or needs a new base because the recovery keys changed");
     }
     return configured.members().isEmpty() || recoveryKeys.stream().anyMatch(configured::hasKeyOf)
         ? Optional.empty()

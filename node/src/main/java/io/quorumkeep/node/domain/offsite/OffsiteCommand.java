@@ -25,10 +25,15 @@ public sealed interface OffsiteCommand {
    *
    * @param head the archive's chain head
    * @param ownHead that of the receiving node at the same record; null if the node was behind
-   * @param damaged whether the archive has lost something that it had confirmed
+   * @param withdraws whether what was confirmed no longer holds, because the archive is damaged or
+   *     gets a base for other recovery keys
    */
   record Confirm(
-      OffsiteMark report, String clusterId, Digest head, @Nullable Digest ownHead, boolean damaged)
+      OffsiteMark report,
+      String clusterId,
+      Digest head,
+      @Nullable Digest ownHead,
+      boolean withdraws)
       implements OffsiteCommand {}
 
   record Forget(String copy, String proposal) implements OffsiteCommand {}

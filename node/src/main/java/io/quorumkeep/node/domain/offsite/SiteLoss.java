@@ -8,9 +8,10 @@ import java.time.Instant;
  * Decides what the loss of the site would cost. The CLI, the console and the check show this
  * verdict.
  *
+ * @param epoch the cluster's current one
  * @param waivedVersions how many versions a waiver has made usable that no copy has confirmed
  */
-public record SiteLoss(OffsiteState state, int waivedVersions, Instant now) {
+public record SiteLoss(OffsiteState state, int epoch, int waivedVersions, Instant now) {
   /** A copy that has been silent for longer may be gone. */
   public static final Duration MAX_AGE = OffsiteState.HEARTBEAT.multipliedBy(6);
 
@@ -55,6 +56,11 @@ public record SiteLoss(OffsiteState state, int waivedVersions, Instant now) {
     if (left.confirmedSequence() < needed) {
       return new Verdict(
           Kind.UNKNOWN, "unknown, because a copy has not confirmed for over a minute");
+    }
+    // The archive may already hold that epoch's secret, encrypted for other recovery keys.
+    left = left.without(mark -> mark.isArchive() && !mark.epochs().contains(epoch));
+    if (left.confirmedSequence() < needed) {
+      return new Verdict(Kind.UNKNOWN, "unknown, until an archive has confirmed the new epoch");
     }
     left = left.without(mark -> mark.isArchive() && !mark.archive().baseChecked());
     return left.confirmedSequence() < needed

@@ -152,7 +152,7 @@ public final class ProductionCheck {
     } else if (state.dependsOnLocalDisk()) {
       problem = "a required copy is on the archiver's local disk";
     }
-    SiteLoss.Verdict keys = new SiteLoss(state, 0, now).keys();
+    SiteLoss.Verdict keys = new SiteLoss(state, facts.epoch(), 0, now).keys();
     if (problem == null && keys.kind() != SiteLoss.Kind.NONE) {
       return List.of(
           keys.kind() == SiteLoss.Kind.SOME

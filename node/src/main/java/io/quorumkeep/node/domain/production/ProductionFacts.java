@@ -59,6 +59,9 @@ public interface ProductionFacts {
 
   OffsiteState offsite();
 
+  /** The epoch under which new material is wrapped. */
+  int epoch();
+
   List<Grant> grants();
 
   boolean exists(KeyName key);

@@ -10,6 +10,7 @@ import io.quorumkeep.node.domain.checks.ChangeChecks;
 import io.quorumkeep.node.domain.governance.ApprovalStatus;
 import io.quorumkeep.node.domain.governance.GuardedAction;
 import io.quorumkeep.node.domain.governance.GuardedOperation;
+import io.quorumkeep.node.domain.offsite.ArchiveReport;
 import io.quorumkeep.node.domain.offsite.OffsiteCommand;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
 import io.quorumkeep.node.domain.offsite.OffsitePolicy;
@@ -153,7 +154,7 @@ record OffsiteHandler(
       // The receiving node has the record once it has applied this entry, and submits again.
       return Verdict.refused(ChangeChecks.EPOCH_STALE);
     }
-    boolean withdraws = confirm.damaged() && known.sequence() > 0;
+    boolean withdraws = confirm.withdraws() && known.sequence() > 0;
     if (!isNew
         && !withdraws
         && (report.sequence() < known.sequence()
@@ -184,15 +185,17 @@ record OffsiteHandler(
   }
 
   /**
-   * A second archiver may not have seen the damage yet, and must not confirm the same base again.
+   * A second archiver may know neither of the damage nor of the next base yet, and must not confirm
+   * the present base again.
    */
   private long minBaseIndex(OffsiteCommand.Confirm confirm, OffsiteMark known) {
-    long base = confirm.report().archive().baseIndex();
+    ArchiveReport sent = confirm.report().archive();
+    long last = Math.max(sent.baseIndex(), sent.minBaseIndex() - 1);
     boolean namesBase =
-        confirm.damaged() && base > 0 && Feature.CHECKED_BASES.isEnabledAt(state.featureLevel());
+        confirm.withdraws() && last > 0 && Feature.CHECKED_BASES.isEnabledAt(state.featureLevel());
     return Math.max(
         known.archive().minBaseIndex(),
-        namesBase ? Math.min(base, writes.position().index()) + 1 : 0);
+        namesBase ? Math.min(last, writes.position().index()) + 1 : 0);
   }
 
   private boolean isOfOtherHistory(OffsiteCommand.Confirm confirm) {

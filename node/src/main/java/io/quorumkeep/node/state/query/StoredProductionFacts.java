@@ -133,6 +133,11 @@ record StoredProductionFacts(
   }
 
   @Override
+  public int epoch() {
+    return state.erasure().epoch();
+  }
+
+  @Override
   public List<Grant> grants() {
     return state.grantSet().all();
   }

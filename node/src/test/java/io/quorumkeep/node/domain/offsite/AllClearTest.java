@@ -31,11 +31,13 @@ class AllClearTest {
     "second required copy, SOME, SOME",
     "local disk, UNKNOWN, UNKNOWN",
     "old mark, UNKNOWN, UNKNOWN",
+    "unconfirmed epoch, UNKNOWN, UNKNOWN",
     "unchecked base, UNKNOWN, UNKNOWN"
   })
   void givenOneFlaw_whenTheSiteIsJudged_thenTheVerdictShowsIt(
       String flaw, SiteLoss.Kind keys, SiteLoss.Kind changes) {
-    SiteLoss loss = new SiteLoss(state(flaw), flaw.equals("waived version") ? 1 : 0, NOW);
+    int epoch = flaw.equals("unconfirmed epoch") ? 2 : 1;
+    SiteLoss loss = new SiteLoss(state(flaw), epoch, flaw.equals("waived version") ? 1 : 0, NOW);
 
     assertThat(loss.keys().kind()).isEqualTo(keys);
     assertThat(loss.changes().kind()).isEqualTo(changes);

@@ -390,6 +390,11 @@ class ProductionCheckTest {
     }
 
     @Override
+    public int epoch() {
+      return 1;
+    }
+
+    @Override
     public OffsiteState offsite() {
       ArchiveReport archive = new ArchiveReport("somewhere", isArchiveLocal, 1, List.of(), 0, true);
       OffsiteMark mark =
