@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.client.cli;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class HelpTextTest {
   void givenCommand_whenHelpIsShown_thenNoWordIsBroken(String name) {
     CommandLine command = QuorumkeepCli.line(each -> true);
     for (String word : name.split(" ", -1)) {
-      command = command.getSubcommands().get(word);
+      command = requireNonNull(command.getSubcommands().get(word));
     }
     List<String> texts = new ArrayList<>();
     command.getCommandSpec().args().forEach(each -> texts.addAll(List.of(each.description())));
