@@ -240,6 +240,26 @@ class HistoryCommandTest {
   }
 
   @Test
+  void givenRecipientsOfTwoVersions_whenShownAsJson_thenEachHasItsOwnVersion() {
+    answerTwoVersions(untilNoon());
+    on(
+        "ListRecipients",
+        ListRecipientsRequest.class,
+        request ->
+            ListRecipientsResponse.newBuilder()
+                .addRecipients(recipient(request.getName().endsWith("/3") ? "old" : "new", 1, 9, 9))
+                .setCoverage(untilNoon())
+                .build());
+
+    assertThat(cli.run("key", "recipients", "pay/card", "-o", "json")).isZero();
+
+    assertThat(cli.out())
+        .hasLineCount(2)
+        .contains("{\"version\":3,\"principal\":\"old\"")
+        .contains("{\"version\":1004,\"principal\":\"new\"");
+  }
+
+  @Test
   void givenOneVersionNotCovered_whenRecipientsOfTheKeyAreShown_thenTheAnswerIsIncomplete() {
     answerTwoVersions(untilNoon().toBuilder().addGaps("A restore lost records.").build());
     assertThat(cli.run("key", "recipients", "pay/card")).isEqualTo(10);

@@ -356,6 +356,29 @@ class AuditCommandTest {
   }
 
   @Test
+  void givenFromAndLines_whenFollowed_thenEveryRecordIsShownAndItWaitsForMore()
+      throws InterruptedException {
+    Thread follower =
+        new Thread(() -> cli.run("audit", "tail", "-f", "--from=100", "-n", "2", "-o", "json"));
+    cluster.onAll(
+        "ListAuditRecords",
+        request -> {
+          if (((ListAuditRecordsRequest) request).hasWait()) {
+            follower.interrupt();
+          }
+          return Optional.of(page(request));
+        });
+
+    follower.start();
+    follower.join();
+
+    assertThat(cluster.requests(ListAuditRecordsRequest.class))
+        .anyMatch(ListAuditRecordsRequest::hasWait);
+    assertThat(cli.out()).hasLineCount(COUNT - 99);
+    assertThat(cli.err()).contains("--lines has no effect");
+  }
+
+  @Test
   void givenFileAndFlagOfKafka_whenTailed_thenItIsRefused() throws IOException {
     String file = "--file=" + write(trail.subList(0, 5));
 
