@@ -540,6 +540,19 @@ class ArchiverTest {
   }
 
   @Test
+  void givenAnnouncedBase_whenItIsAdded_thenTheArchiveCountsWithoutAFurtherBase()
+      throws IOException {
+    node.recipients(RecoveryFixture.ec("secp384r1"));
+    node.advance(Duration.ofDays(2));
+    archiver.runUntil(() -> archive.requireHead().catalog().bases().size() == 2);
+    long announced = archive.requireHead().catalog().newestBase().orElseThrow().index();
+
+    archiver.runUntil(() -> mark().confirmedAt() != null);
+
+    assertThat(mark().archive().baseIndex()).isEqualTo(announced);
+  }
+
+  @Test
   void givenBaseWithTheSameRecoveryKey_whenItIsAdded_thenTheMarkWasNeverWithdrawn()
       throws IOException {
     node.advance(Duration.ofDays(2));
