@@ -545,6 +545,24 @@ class FileAuditSinkTest extends AuditSinkContract {
     assertThat(Files.readAllLines(file())).hasSize(1);
   }
 
+  @Test
+  void givenCrashBeforeASavedPieceWasCutOff_whenCompressingAgain_thenItFinishes()
+      throws IOException {
+    write(trail(1_500));
+    byte[] whole = Files.readAllBytes(file());
+    try (AppendOnlyFile locked = AppendOnlyFile.open(file())) {
+      new InPlaceCompression(file(), locked.content(), () -> whole.length).run();
+    }
+    Files.write(file(), whole);
+
+    try (AppendOnlyFile locked = AppendOnlyFile.open(file())) {
+      new InPlaceCompression(file(), locked.content(), () -> whole.length).run();
+    }
+
+    assertFilesHoldRecordsUpTo(1_500);
+    assertThat(Files.readAllLines(file())).hasSize(1);
+  }
+
   private void assertFilesHoldRecordsUpTo(long last) throws IOException {
     List<Long> kept = new ArrayList<>();
     for (Path each : AuditFileReader.files(List.of(directory))) {
