@@ -87,7 +87,7 @@ final class ArchiveChecker {
 
   /**
    * A segment that was written in place of a lost one hides the loss from a listing, and rereading
-   * all segments takes many rounds. So the next round reads this one and its successor first.
+   * all segments takes many rounds. So the next rounds read this one and its successor out of turn.
    */
   void checkSuccessor(long segment) {
     // If the queue is full, the link is checked when its turn comes.
