@@ -211,11 +211,11 @@ public final class NodeSupervisor {
 
   private void compressAuditFile() {
     try {
-      AuditExportRunner.volume(config).compressOversizedFile(this::deleteStoreOptions);
+      AuditExportRunner.volume(config).compressIfFull(this::deleteStoreOptions);
     } catch (IOException e) {
       LOG.error(
-          "cannot compress the audit file, and no record was lost. Free 1 MiB on its volume, or"
-              + " move the file to another one, and restart",
+          "cannot compress the audit files, but no record was lost. Free 1 MiB on their volume,"
+              + " or move them to another one, and restart",
           e);
     }
   }

@@ -55,7 +55,7 @@ public record AuditVolume(
       return;
     }
     List<Path> ended = RotatedFiles.oldestFirst(file);
-    long kept = ended.stream().mapToLong(each -> each.toFile().length()).sum();
+    long kept = bytesOf(ended);
     for (Path old : ended) {
       if (!isShort() || kept <= totalBytes.getAsLong() / FILES_PER_VOLUME) {
         return;
@@ -66,25 +66,50 @@ public record AuditVolume(
   }
 
   /**
-   * Release 0.4 did not end files early, so on a small volume the current file alone may keep the
-   * node from starting. It may be the only copy of its records. Call this before the sink is open.
+   * Release 0.4 let audit files fill their volume, which keeps the node from starting. This
+   * compresses those that may not be deleted: the current file, and with some limits the rotated
+   * ones too. Call it before the sink is open.
    *
    * @param beforeCompressing frees a few blocks for the first piece, in case the volume has none
    */
-  public void compressOversizedFile(Runnable beforeCompressing) throws IOException {
-    if (isShort() && file.toFile().length() > totalBytes.getAsLong() / 4) {
-      LOG.warn(
-          "{} fills its volume: compressing it into {}.until-*.gz. Collect and remove those files,"
-              + " because the node never deletes them",
-          file,
-          file.getFileName());
-      try (AppendOnlyFile locked = AppendOnlyFile.open(file)) {
-        beforeCompressing.run();
-        new InPlaceCompression(file, locked.content(), freeBytes).run();
-      } catch (SinkException e) {
-        throw new IOException(e.getMessage(), e);
-      }
+  public void compressIfFull(Runnable beforeCompressing) throws IOException {
+    InPlaceCompression compression = new InPlaceCompression(file, freeBytes);
+    if (!compression.isUnfinished() && !isFilledByKeptFiles()) {
+      return;
     }
+    LOG.warn(
+        "audit files fill their volume: compressing them into {}.until-*.gz. Collect and remove"
+            + " those files, because the node never deletes them",
+        file);
+    beforeCompressing.run();
+    try {
+      if (compression.isUnfinished()) {
+        compression.finish();
+      }
+      for (Path rotated : keptRotatedFiles()) {
+        if (isFilledByKeptFiles()) {
+          compression.compressRotated(rotated);
+        }
+      }
+      if (isFilledByKeptFiles()) {
+        compression.compressCurrent();
+      }
+    } catch (SinkException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private boolean isFilledByKeptFiles() throws IOException {
+    return (isShort() || isFull())
+        && file.toFile().length() + bytesOf(keptRotatedFiles()) > totalBytes.getAsLong() / 4;
+  }
+
+  private List<Path> keptRotatedFiles() throws IOException {
+    return mayDelete() ? List.of() : RotatedFiles.oldestFirst(file);
+  }
+
+  private static long bytesOf(List<Path> files) {
+    return files.stream().mapToLong(each -> each.toFile().length()).sum();
   }
 
   private boolean isFull() {

@@ -19,8 +19,13 @@ import java.util.zip.GZIPOutputStream;
  * a copy. It works from the end, so that each piece frees the space for a larger one. A piece is on
  * disk before its records are cut off, so a crash or a failed write may repeat records, but loses
  * none.
+ *
+ * <p>The source is renamed first. Under that name, the sink neither continues nor deletes what is
+ * left of it, and the next start sees that there is work to finish.
+ *
+ * @param file the current audit file, after which all others are named
  */
-record InPlaceCompression(Path file, FileChannel content, LongSupplier freeBytes) {
+record InPlaceCompression(Path file, LongSupplier freeBytes) {
   /** Compressed, so many bytes of records take two or three blocks of a file system. */
   private static final int SMALLEST_PIECE = 1 << 16;
 
@@ -28,25 +33,51 @@ record InPlaceCompression(Path file, FileChannel content, LongSupplier freeBytes
   private static final int BUFFER = 1 << 16;
   private static final Pattern SEQUENCE = Pattern.compile("\"sequence\":(\\d{1,18})");
 
-  void run() throws IOException {
-    content.truncate(FileTail.endOfLastLine(content, content.size()));
-    ByteBuffer newest = ByteBuffer.wrap(lastLine());
-    for (long end = content.size(); end > 0; end = content.size()) {
-      long size = Math.max(SMALLEST_PIECE, freeBytes.getAsLong());
-      long start = FileTail.endOfLastLine(content, end - size);
-      Path piece = nextName();
-      save(Channels.newInputStream(content.position(start)), piece);
-      content.truncate(start).force(true);
-    }
-    // The sink goes on after this record. In an empty file it would repeat several pieces.
-    while (newest.hasRemaining()) {
-      int unused = content.write(newest);
-    }
-    content.force(true);
+  boolean isUnfinished() {
+    return Files.exists(remainder());
   }
 
-  private byte[] lastLine() throws IOException {
-    long end = content.size();
+  /** Compresses the current file, and leaves only its last record there. */
+  void compressCurrent() throws IOException {
+    try (AppendOnlyFile current = AppendOnlyFile.open(file);
+        AppendOnlyFile next = AppendOnlyFile.open(unfinished())) {
+      // The sink goes on after this record. In an empty file it would repeat several pieces.
+      ByteBuffer newest = ByteBuffer.wrap(lastLine(current.content()));
+      next.content().truncate(0);
+      while (newest.hasRemaining()) {
+        int unused = next.end().write(newest);
+      }
+      next.end().force(true);
+      Files.move(file, remainder());
+      Files.move(unfinished(), file);
+    }
+    finish();
+  }
+
+  void compressRotated(Path rotated) throws IOException {
+    Files.move(rotated, remainder());
+    finish();
+  }
+
+  /** Compresses what is left of the source. */
+  void finish() throws IOException {
+    AppendOnlyFile.forceDirectory(file);
+    try (AppendOnlyFile source = AppendOnlyFile.open(remainder())) {
+      FileChannel content = source.content();
+      content.truncate(FileTail.endOfLastLine(content, content.size()));
+      for (long end = content.size(); end > 0; end = content.size()) {
+        long size = Math.max(SMALLEST_PIECE, freeBytes.getAsLong());
+        long start = FileTail.endOfLastLine(content, end - size);
+        Path piece = nextName(content);
+        save(Channels.newInputStream(content.position(start)), piece);
+        content.truncate(start).force(true);
+      }
+      Files.delete(remainder());
+    }
+  }
+
+  private static byte[] lastLine(FileChannel content) throws IOException {
+    long end = FileTail.endOfLastLine(content, content.size());
     long start = Math.max(FileTail.endOfLastLine(content, end - 1), end - LONGEST_LINE);
     return FileTail.read(content, start, (int) (end - start));
   }
@@ -64,8 +95,8 @@ record InPlaceCompression(Path file, FileChannel content, LongSupplier freeBytes
   }
 
   /** As a rotated file is named, so that a restore finds it. */
-  private Path nextName() throws IOException {
-    Matcher sequence = SEQUENCE.matcher(new String(lastLine(), StandardCharsets.UTF_8));
+  private Path nextName(FileChannel content) throws IOException {
+    Matcher sequence = SEQUENCE.matcher(new String(lastLine(content), StandardCharsets.UTF_8));
     String name =
         file.getFileName() + RotatedFiles.UNTIL + (sequence.find() ? sequence.group(1) : "0");
     Path free = file.resolveSibling(name + ".gz");
@@ -73,6 +104,11 @@ record InPlaceCompression(Path file, FileChannel content, LongSupplier freeBytes
       free = file.resolveSibling(name + "." + i + ".gz");
     }
     return free;
+  }
+
+  /** Readers take it for a rotated file, but {@link RotatedFiles} does not. */
+  private Path remainder() {
+    return file.resolveSibling(file.getFileName() + RotatedFiles.UNTIL + "compressed");
   }
 
   /** Hidden, so that no collector takes it for an audit file. */

@@ -391,8 +391,7 @@ class FileAuditSinkTest extends AuditSinkContract {
     List<ExportedRecord> records = trail(200).exported(1);
     long total = 80L * records.get(0).json().length;
     FileRotationLimits limits = new FileRotationLimits(1 << 30, maxFiles);
-    LongSupplier free =
-        () -> total - Stream.of(directory.toFile().listFiles()).mapToLong(File::length).sum();
+    LongSupplier free = () -> total - bytesInDirectory();
     AuditVolume small = new AuditVolume(file(), limits, () -> total, free);
     FileAuditSink.Disk disk =
         new FileAuditSink.Disk() {
@@ -483,7 +482,8 @@ class FileAuditSinkTest extends AuditSinkContract {
   @CsvSource({
     "30, 0, 90, true",
     "30, 10, 80, true",
-    "0, 0, 90, false",
+    "0, 0, 90, true",
+    "0, 20, 70, false",
     "30, 30, 60, false",
     "30, 0, 10, false"
   })
@@ -502,7 +502,7 @@ class FileAuditSinkTest extends AuditSinkContract {
 
     List<Long> lengthsWhenSpaceIsFreed = new ArrayList<>();
 
-    volume.compressOversizedFile(() -> lengthsWhenSpaceIsFreed.add(file().toFile().length()));
+    volume.compressIfFull(() -> lengthsWhenSpaceIsFreed.add(file().toFile().length()));
     volume.makeRoom();
 
     assertThat(lengthsWhenSpaceIsFreed).hasSize(isCompressed ? 1 : 0).allMatch(at -> at > length);
@@ -519,9 +519,10 @@ class FileAuditSinkTest extends AuditSinkContract {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
-  void givenPieceThatCannotBeWritten_whenCompressing_thenNoRecordIsLostAndTheNextRunGoesOn(
+  void givenPieceThatCannotBeWritten_whenTheNodeGoesOn_thenNoRecordIsLostOrWrittenAgain(
       int failingPiece) throws IOException {
     write(trail(1_500));
+    long total = Files.size(file());
     File blocker = directory.resolve(".audit-compressing").toFile();
     AtomicInteger pieces = new AtomicInteger();
     LongSupplier free =
@@ -531,18 +532,22 @@ class FileAuditSinkTest extends AuditSinkContract {
           }
           return 0;
         };
+    FileRotationLimits limits = new FileRotationLimits(1 << 30, 30);
 
-    try (AppendOnlyFile locked = AppendOnlyFile.open(file())) {
-      InPlaceCompression compression = new InPlaceCompression(file(), locked.content(), free);
-      assertThatThrownBy(compression::run).isInstanceOf(IOException.class);
-      assertFilesHoldRecordsUpTo(1_500);
+    assertThatThrownBy(new InPlaceCompression(file(), free)::compressCurrent)
+        .isInstanceOf(IOException.class);
+    write(trail(1_502));
+    new AuditVolume(file(), limits, () -> total, () -> 0).makeRoom();
 
-      Files.delete(blocker.toPath());
-      compression.run();
-    }
+    assertFilesHoldRecordsUpTo(1_502);
+    assertThat(Files.readAllLines(file())).hasSize(3);
 
-    assertFilesHoldRecordsUpTo(1_500);
-    assertThat(Files.readAllLines(file())).hasSize(1);
+    // By the next start, the volume is no longer short of space.
+    Files.delete(blocker.toPath());
+    new AuditVolume(file(), limits, () -> total, () -> total / 2).compressIfFull(() -> {});
+
+    assertFilesHoldRecordsUpTo(1_502);
+    assertThat(bytesInDirectory()).isLessThan(total / 4);
   }
 
   @Test
@@ -550,17 +555,39 @@ class FileAuditSinkTest extends AuditSinkContract {
       throws IOException {
     write(trail(1_500));
     byte[] whole = Files.readAllBytes(file());
-    try (AppendOnlyFile locked = AppendOnlyFile.open(file())) {
-      new InPlaceCompression(file(), locked.content(), () -> whole.length).run();
-    }
-    Files.write(file(), whole);
+    InPlaceCompression compression = new InPlaceCompression(file(), () -> whole.length);
+    compression.compressCurrent();
+    Files.write(directory.resolve("audit.ndjson.until-compressed"), whole);
 
-    try (AppendOnlyFile locked = AppendOnlyFile.open(file())) {
-      new InPlaceCompression(file(), locked.content(), () -> whole.length).run();
-    }
+    compression.finish();
 
     assertFilesHoldRecordsUpTo(1_500);
-    assertThat(Files.readAllLines(file())).hasSize(1);
+    assertThat(compression.isUnfinished()).isFalse();
+  }
+
+  @Test
+  void givenRotatedFilesThatMayNotBeDeleted_whenTheyFillTheVolume_thenEnoughAreCompressed()
+      throws IOException {
+    FileRotationLimits limits = new FileRotationLimits(1, 0);
+    try (AuditSink sink = newSink(limits)) {
+      sink.openAndFindTail();
+      List<ExportedRecord> records = trail(500).exported(1);
+      for (int from = 0; from < 500; from += 100) {
+        sink.append(records.subList(from, from + 100));
+      }
+    }
+    long total = bytesInDirectory();
+
+    new AuditVolume(file(), limits, () -> total, () -> total - bytesInDirectory())
+        .compressIfFull(() -> {});
+
+    assertFilesHoldRecordsUpTo(500);
+    assertThat(directory.resolve("audit.ndjson.until-100.gz")).exists();
+    assertThat(RotatedFiles.oldestFirst(file())).hasSize(3);
+  }
+
+  private long bytesInDirectory() {
+    return Stream.of(directory.toFile().listFiles()).mapToLong(File::length).sum();
   }
 
   private void assertFilesHoldRecordsUpTo(long last) throws IOException {
