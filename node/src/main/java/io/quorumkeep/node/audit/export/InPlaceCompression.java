@@ -49,6 +49,8 @@ record InPlaceCompression(Path file, LongSupplier freeBytes) {
       }
       next.end().force(true);
       Files.move(file, remainder());
+      // After a power failure, the second rename alone would have replaced the records.
+      AppendOnlyFile.forceDirectory(file);
       Files.move(unfinished(), file);
     }
     finish();
