@@ -63,7 +63,12 @@ public final class CoveredPeriod implements ScanProgress {
   /** Adds a part of the answer. Each needs its own period, because nodes may differ. */
   public void include(CoveredPeriod part) {
     part.expectPeriod();
+    AnswerCoverage before = all;
     covered(part.all);
+    // The parts are asked one after the other, so the first knows nothing of later uses.
+    if (before.hasEndTime()) {
+      all = all.toBuilder().setEndTime(before.getEndTime()).build();
+    }
     if (deleted.isEmpty()) {
       deleted = part.deleted;
     }
