@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.Message;
 import io.quorumkeep.backup.ArchiveCatalog;
 import io.quorumkeep.backup.ArchivePosition;
 import io.quorumkeep.backup.ArchiveSegment;
@@ -32,10 +33,12 @@ import io.quorumkeep.node.keys.material.KeyUseResult;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
+import io.quorumkeep.v1.ConfirmOffsiteRequest;
 import io.quorumkeep.v1.CreateGrantRequest;
 import io.quorumkeep.v1.CreateKeyRequest;
 import io.quorumkeep.v1.DrillOutcome;
 import io.quorumkeep.v1.Effect;
+import io.quorumkeep.v1.ForgetBackupArchiveRequest;
 import io.quorumkeep.v1.KeyAlgorithm;
 import io.quorumkeep.v1.KeyTraits;
 import io.quorumkeep.v1.Permission;
@@ -280,16 +283,9 @@ class ArchiverTest {
 
   @Test
   void givenDamageThatOnlyADrillFinds_whenItIsRecorded_thenOnlyANewBaseCounts() throws IOException {
-
     archiver.baseGate = new CompletableFuture<>();
 
-    node.ask(
-        SingleNode.ADMIN,
-        RecordDrillRequest.newBuilder()
-            .setExercise("backup drill")
-            .setOutcome(DrillOutcome.DRILL_OUTCOME_FAILED)
-            .setDamagedArchiveId(archive.id())
-            .build());
+    node.ask(SingleNode.ADMIN, failedDrill());
     createKey();
     writeSegments(archiver, 5);
 
@@ -298,6 +294,60 @@ class ArchiverTest {
     archiver.baseGate.complete(null);
     archiver.runUntil(() -> mark().sequence() == node.auditSequence());
     assertRestoresEverything(archive.requireHead(), (restored, secrets) -> {});
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void givenFailedDrill_whenAForgottenArchiveRegistersAgain_thenOnlyANewBaseCounts(
+      boolean isForgottenFirst) throws IOException {
+    Message forget = ForgetBackupArchiveRequest.newBuilder().setArchive("main").build();
+    archiver.baseGate = new CompletableFuture<>();
+    node.ask(SingleNode.ADMIN, isForgottenFirst ? forget : failedDrill());
+    node.ask(SingleNode.ADMIN, isForgottenFirst ? failedDrill() : forget);
+
+    createKey();
+    writeSegments(archiver, 5);
+
+    assertThat(mark().archiveId()).isEqualTo(archive.id());
+    assertThat(mark().sequence()).isZero();
+    archiver.baseGate.complete(null);
+    archiver.runUntil(() -> mark().sequence() == node.auditSequence());
+    assertRestoresEverything(archive.requireHead(), (restored, secrets) -> {});
+  }
+
+  @Test
+  void givenArchiveWithABase_whenItRegistersUnderAnotherName_thenThatBaseDoesNotCount()
+      throws IOException {
+    node.ask(SingleNode.ADMIN, failedDrill());
+    ConfirmOffsiteRequest.Builder report = archiver.lastConfirmation.toBuilder().setArchive("new");
+
+    node.ask(
+        SingleNode.ADMIN,
+        report.clone().clearBaseIndex().clearAuditSequence().clearChainHead().build());
+    node.ask(SingleNode.ADMIN, report.build());
+
+    assertThat(offsite().problemOf(offsite().mark("archives/new"))).isPresent();
+    assertThat(offsite().confirmedSequence()).isZero();
+  }
+
+  @Test
+  void givenArchiveThatTheLogDoesNotKnow_whenItRegistersWithABase_thenThatBaseDoesNotCount() {
+    ConfirmOffsiteRequest.Builder report = archiver.lastConfirmation.toBuilder();
+
+    node.ask(
+        SingleNode.ADMIN,
+        report.setArchive("old").setArchiveId(UUID.randomUUID().toString()).build());
+
+    assertThat(offsite().mark("archives/old").archiveId()).isEqualTo(report.getArchiveId());
+    assertThat(offsite().mark("archives/old").sequence()).isZero();
+  }
+
+  private RecordDrillRequest failedDrill() throws IOException {
+    return RecordDrillRequest.newBuilder()
+        .setExercise("backup drill")
+        .setOutcome(DrillOutcome.DRILL_OUTCOME_FAILED)
+        .setDamagedArchiveId(archive.id())
+        .build();
   }
 
   @Test

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param baseIndex of the newest base; 0 if the archiver does not say
  * @param recoveryKeys each of them opens all that a restore from that base needs
  * @param minBaseIndex no earlier base counts. The log raises it when damage is found, when a key's
- *     name is reused, and when an archiver announces a base for other recovery keys
+ *     name is reused, when an archiver announces a base for other recovery keys, and when an
+ *     archive registers again
  * @param baseChecked whether the archiver has checked the size of that base, and rereads it
  */
 public record ArchiveReport(
@@ -41,9 +42,12 @@ public record ArchiveReport(
     }
     if (baseIndex < minBaseIndex) {
       return configured.reused().isEmpty() && configured.ofAllMembers().equals(configured.exposed())
-          ? Optional.of("a check or a drill found it damaged")
+          ? Optional.of(
+              "it needs a new base, because a check or a drill found it damaged, or because it"
+                  + " has registered again")
           : Optional.of(
-              "it was found damaged, or needs a new base because the recovery keys changed");
+              "it needs a new base, because the recovery keys changed, it was found damaged, or"
+                  + " it has registered again");
     }
     return configured.members().isEmpty() || recoveryKeys.stream().anyMatch(configured::hasKeyOf)
         ? Optional.empty()

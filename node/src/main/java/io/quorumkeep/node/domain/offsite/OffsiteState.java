@@ -227,6 +227,17 @@ public record OffsiteState(
     return with(marks.stream().filter(gone.negate()).toList(), backlog);
   }
 
+  /**
+   * Whether an archive that registers was registered before. If so, its bases must not count: what
+   * checks, drills and changes of the recovery keys have revealed about them is kept only with a
+   * registered name. A new archive has no base yet, because it stores none before it is registered.
+   */
+  public boolean isReturning(OffsiteMark report) {
+    return report.archive().baseIndex() > 0
+        || Stream.concat(marks.stream(), forgotten.stream())
+            .anyMatch(mark -> mark.archiveId().equals(report.archiveId()));
+  }
+
   /** Remembers that an archive was declared gone. Beyond the bound, the first ones stay. */
   public OffsiteState remembering(OffsiteMark gone) {
     return withForgotten(

@@ -184,18 +184,21 @@ record OffsiteHandler(
         });
   }
 
-  /**
-   * A second archiver may know neither of the damage nor of the next base yet, and must not confirm
-   * the present base again.
-   */
+  /** The log index below which no base of the archive counts after this confirmation. */
   private long minBaseIndex(OffsiteCommand.Confirm confirm, OffsiteMark known) {
+    long before = known.archive().minBaseIndex();
+    if (!Feature.CHECKED_BASES.isEnabledAt(state.featureLevel())) {
+      return before;
+    }
+    long index = writes.position().index();
+    if (known.archiveId().isEmpty() && state.offsite().isReturning(confirm.report())) {
+      return index + 1;
+    }
+    // A second archiver may know neither of the damage nor of the next base yet, and must not
+    // confirm the present base again.
     ArchiveReport sent = confirm.report().archive();
     long last = Math.max(sent.baseIndex(), sent.minBaseIndex() - 1);
-    boolean namesBase =
-        confirm.withdraws() && last > 0 && Feature.CHECKED_BASES.isEnabledAt(state.featureLevel());
-    return Math.max(
-        known.archive().minBaseIndex(),
-        namesBase ? Math.min(last, writes.position().index()) + 1 : 0);
+    return confirm.withdraws() && last > 0 ? Math.max(before, Math.min(last, index) + 1) : before;
   }
 
   private boolean isOfOtherHistory(OffsiteCommand.Confirm confirm) {
