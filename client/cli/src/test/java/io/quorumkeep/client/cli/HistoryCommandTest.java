@@ -260,6 +260,17 @@ class HistoryCommandTest {
   }
 
   @Test
+  void givenVersionAskedEarlier_whenRecipientsOfTheKeyAreShown_thenThePeriodEndsWithItsAnswer() {
+    Timestamp eleven =
+        Timestamp.newBuilder().setSeconds(FakeResponses.NOON.getSeconds() - 3600).build();
+    answerTwoVersions(AnswerCoverage.newBuilder().setEndTime(eleven).build());
+
+    assertThat(cli.run("key", "recipients", "pay/card")).isZero();
+
+    assertThat(cli.err()).contains(" to 2026-03-01T11:00:00Z");
+  }
+
+  @Test
   void givenOneVersionNotCovered_whenRecipientsOfTheKeyAreShown_thenTheAnswerIsIncomplete() {
     answerTwoVersions(untilNoon().toBuilder().addGaps("A restore lost records.").build());
     assertThat(cli.run("key", "recipients", "pay/card")).isEqualTo(10);
