@@ -38,6 +38,7 @@ final class TransitComparison {
   private final Map<String, String> clusterValues = new HashMap<>();
   private final Map<String, String> vaultValues = new HashMap<>();
   private final Set<String> sentPlaintexts = new HashSet<>();
+  private final Set<String> dataKeys = new HashSet<>();
   private final List<Mismatch> mismatches = new ArrayList<>();
   private JsonNode key = MissingNode.getInstance();
   private boolean hasSameMaterial;
@@ -140,12 +141,16 @@ final class TransitComparison {
   private boolean send(TransitRequest request) {
     requests++;
     TransitRequest translated = translated(request);
-    boolean isCrossed = hasSameMaterial && generator.chance(60);
+    // Each side has drawn its own data key, so the results are equal only if both get the same one.
+    boolean isCrossed = hasSameMaterial && (generator.chance(60) || hasDataKey(request));
     boolean takesVaults = generator.chance(50);
     Response expected = vault.send(isCrossed && !takesVaults ? translated : request);
     Response actual = cluster.send(isCrossed && takesVaults ? request : translated);
     sentPlaintexts.addAll(request.body().findValuesAsText("plaintext"));
     JsonNode data = expected.body().path("data");
+    if (request.operation().equals("datakey")) {
+      dataKeys.addAll(data.findValuesAsText("ciphertext"));
+    }
     boolean mayChange =
         CHANGES.contains(request.operation())
             || (key.isMissingNode() && request.operation().equals("encrypt"));
@@ -164,12 +169,23 @@ final class TransitComparison {
       key = MissingNode.getInstance();
       wasDeleted = true;
     }
-    // Vault creates a missing key even for an encryption that it then refuses.
-    if (wasDeleted && mayChange && vault.send(generator.read()).isSuccess()) {
+    // Either side may create a missing key for an encryption that it then refuses.
+    boolean isRefusedUpsert =
+        key.isMissingNode() && request.operation().equals("encrypt") && !expected.isSuccess();
+    if ((wasDeleted && mayChange && hasKey(vault))
+        || (isRefusedUpsert && !wasDeleted && hasKey(vault) != hasKey(cluster))) {
       return false;
     }
     return (!mayChange || expected.isSuccess() == actual.isSuccess())
         && found.stream().noneMatch(each -> each.field().matches(SETTINGS));
+  }
+
+  private boolean hasKey(TransitMount mount) {
+    return mount.send(generator.read()).isSuccess();
+  }
+
+  private boolean hasDataKey(TransitRequest request) {
+    return request.body().findValuesAsText("ciphertext").stream().anyMatch(dataKeys::contains);
   }
 
   private TransitRequest translated(TransitRequest request) {

@@ -345,7 +345,7 @@ final class TransitGenerator {
     if (fields.isEmpty() || chance(25)) {
       switch (random.nextInt(4)) {
         case 0 -> target.put("nonce", bytes(12));
-        case 1 -> target.put("hash_algorithm", pick("sha1", "sha3-256", "none"));
+        case 1 -> target.put("hash_algorithm", pick("sha1", "sha3-256", noHash(request)));
         default -> target.put("colour", "red");
       }
     } else if (chance(25)) {
@@ -361,6 +361,11 @@ final class TransitGenerator {
           this.<Object>pick("", "not valid!", value.isNumber() ? -1 : "?", asText));
     }
     return request;
+  }
+
+  /** Vault panics and closes the connection if it is to verify an HMAC with the hash "none". */
+  private static String noHash(TransitRequest request) {
+    return request.body().findValue("hmac") == null ? "none" : "sha1";
   }
 
   private Object period() {

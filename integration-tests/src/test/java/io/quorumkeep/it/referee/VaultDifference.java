@@ -54,7 +54,7 @@ enum VaultDifference {
       "Its material was imported, and Vault's convergent format would repeat a nonce.",
       field("imported_key|imported_key_allow_rotation|key_size")
           .or(refused("would reuse a nonce"))
-          .and(mismatch -> mismatch.request().path().contains("migrated-"))),
+          .and(ofMigratedKey())),
   CONTEXT(
       "For a key that is not derived, `context` counts as `associated_data`: decryption needs the"
           + " same value, and you cannot pass both. Signing refuses it.",
@@ -63,6 +63,11 @@ enum VaultDifference {
           .and(mismatch -> !mismatch.key().path("derived").asBoolean())
           .and(
               refused("not derived|authentication failed|context\" must be base64")
+                  // The cluster has bound a compact ciphertext, and Vault was asked to open it.
+                  .or(
+                      accepted("authentication failed")
+                          .and(ofMigratedKey())
+                          .and(has("associated_data").negate()))
                   .or(
                       mismatch ->
                           mismatch.vault().error().contains("either in all the request blocks")))),
@@ -94,7 +99,8 @@ enum VaultDifference {
           "is not supported here|differs from|exists with other settings|only with Ed25519|signs"
               + " the message itself|must be a digest|input\" is required|must be true or"
               + " false|must be a whole number|must begin with the version|are only for"
-              + " signatures|must be pss or pkcs1v15")),
+              + " signatures|must be pss or pkcs1v15|must be an HTTP status code|"
+              + "must be platform or all")),
   EXPORTABLE(
       "`exportable=false` takes effect on an exportable key.",
       "Vault ignores it.",
@@ -136,14 +142,17 @@ enum VaultDifference {
       "Bad input gets 400 where Vault has 500, and most messages differ. In a batch, a bad option"
           + " fails the call, and a bad item or version only the items. A malformed signature is"
           + " not valid, rather than an error. An empty `type`, `format` or other choice means the"
-          + " default.",
+          + " default. An `encrypt` that fails can differ in whether it creates the key.",
       "Clients retry a 500.",
       statuses("500", "400")
           .or(
               has("batch_input")
                   .and(
                       bothRefuse("\"|'context'|only with Ed25519|scheduled for destruction")
-                          .or(of("hmac").and(bothRefuse("version")))))
+                          .or(of("hmac|sign|verify").and(bothRefuse("version")))))
+          .or(
+              accepted("invalid bit length")
+                  .and(mismatch -> mismatch.request().body().path("bits").asText("256").isEmpty()))
           .or(
               accepted(
                   "^unknown key type$|unsupported algorithm '.x00'|(format|type) \"\"|nor an"
@@ -229,6 +238,10 @@ enum VaultDifference {
 
   private static Predicate<Mismatch> ofType(String prefix) {
     return mismatch -> mismatch.key().path("type").asText().startsWith(prefix);
+  }
+
+  private static Predicate<Mismatch> ofMigratedKey() {
+    return mismatch -> mismatch.request().path().contains("migrated-");
   }
 
   private static Predicate<Mismatch> has(String parameter) {
