@@ -54,7 +54,7 @@ enum VaultDifference {
       "Its material was imported, and Vault's convergent format would repeat a nonce.",
       field("imported_key|imported_key_allow_rotation|key_size")
           .or(refused("would reuse a nonce"))
-          .and(ofMigratedKey())),
+          .and(ofName("migrated-"))),
   CONTEXT(
       "For a key that is not derived, `context` counts as `associated_data`: decryption needs the"
           + " same value, and you cannot pass both. Signing refuses it.",
@@ -66,7 +66,7 @@ enum VaultDifference {
                   // The cluster has bound a compact ciphertext, and Vault was asked to open it.
                   .or(
                       accepted("authentication failed")
-                          .and(ofMigratedKey())
+                          .and(ofName("migrated-"))
                           .and(has("associated_data").negate()))
                   .or(
                       mismatch ->
@@ -240,8 +240,8 @@ enum VaultDifference {
     return mismatch -> mismatch.key().path("type").asText().startsWith(prefix);
   }
 
-  private static Predicate<Mismatch> ofMigratedKey() {
-    return mismatch -> mismatch.request().path().contains("migrated-");
+  private static Predicate<Mismatch> ofName(String prefix) {
+    return mismatch -> mismatch.request().path().contains("/" + prefix);
   }
 
   private static Predicate<Mismatch> has(String parameter) {
