@@ -142,7 +142,7 @@ enum VaultDifference {
       "Bad input gets 400 where Vault has 500, and most messages differ. In a batch, a bad option"
           + " fails the call, and a bad item or version only the items. A malformed signature is"
           + " not valid, rather than an error. An empty `type`, `format` or other choice means the"
-          + " default. An `encrypt` that fails can differ in whether it creates the key.",
+          + " default. A failed `encrypt` may create the key in Vault but not here, or vice versa.",
       "Clients retry a 500.",
       statuses("500", "400")
           .or(
