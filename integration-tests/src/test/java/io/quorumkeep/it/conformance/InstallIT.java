@@ -9,6 +9,7 @@ import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommonRequests;
 import io.quorumkeep.dev.cluster.LocalCluster;
+import io.quorumkeep.it.scenario.FastCrypto;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +24,9 @@ class InstallIT {
   @Test
   void givenEnvelopeOfJava_whenEachLibraryIsInstalledBothWays_thenItsGuideOpensIt(
       @TempDir Path directory) throws IOException, InterruptedException {
-    try (LocalCluster cluster =
-            LocalCluster.create(directory.resolve("cluster"), ClusterOptions.oneNode()).start();
+    // The tests of the Go library create an RSA key.
+    ClusterOptions options = ClusterOptions.oneNode().withJvmFlags(FastCrypto.FLAGS);
+    try (LocalCluster cluster = LocalCluster.create(directory.resolve("cluster"), options).start();
         QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, Driver.PATIENCE)) {
       client.admin().createKey(CommonRequests.createKey(NumberedKeys.CARD));
       Files.write(
