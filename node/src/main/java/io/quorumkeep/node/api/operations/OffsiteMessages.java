@@ -54,7 +54,7 @@ final class OffsiteMessages {
               .setLocation(mark.archive().location())
               .setLocalDisk(mark.archive().localDisk())
               .addAllRecoveryKeys(mark.archive().recoveryKeys())
-              .setProblem(state.problemOf(mark).orElse(""));
+              .setProblem(state.explain(mark).orElse(""));
       set(mark.confirmedAt(), copy::setConfirmTime);
       out.addCopies(copy);
     }

@@ -33,6 +33,11 @@ public record ArchiveReport(
     return new ArchiveReport(location, localDisk, baseIndex, recoveryKeys, index, baseChecked);
   }
 
+  /** Whether some bases no longer count, and the archiver does not say which one it has. */
+  public boolean omitsRequiredBase() {
+    return baseIndex == 0 && minBaseIndex > 0;
+  }
+
   /** Why nobody may rely on a restore from this archive, or empty if there is no known reason. */
   public Optional<String> problem(RecoveryKeys configured) {
     if (baseIndex == 0) {
@@ -42,12 +47,8 @@ public record ArchiveReport(
     }
     if (baseIndex < minBaseIndex) {
       return configured.reused().isEmpty() && configured.ofAllMembers().equals(configured.exposed())
-          ? Optional.of(
-              "it needs a new base, because a check or a drill found it damaged, or because it"
-                  + " has registered again")
-          : Optional.of(
-              "it needs a new base, because the recovery keys changed, it was found damaged, or"
-                  + " it has registered again");
+          ? Optional.of("a check or a drill found it damaged, or it has registered again")
+          : Optional.of("the recovery keys changed, it was found damaged, or it registered again");
     }
     return configured.members().isEmpty() || recoveryKeys.stream().anyMatch(configured::hasKeyOf)
         ? Optional.empty()

@@ -63,7 +63,7 @@ public record OffsiteMark(
         copy, archiveId, nextSequence, nextIndex, time, epochs, offer, principal, archive);
   }
 
-  OffsiteMark withdrawn() {
+  public OffsiteMark withdrawn() {
     return at(0, 0, null);
   }
 

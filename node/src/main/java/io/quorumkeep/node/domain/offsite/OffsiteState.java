@@ -170,6 +170,14 @@ public record OffsiteState(
     return mark.archiveId().isEmpty() ? Optional.empty() : mark.archive().problem(recoveryKeys);
   }
 
+  /** The same for an operator, who also needs to know if the archiver cannot mend it. */
+  public Optional<String> explain(OffsiteMark mark) {
+    // Only an archiver of 0.3 reports no location.
+    return mark.archive().location().isEmpty() && mark.archive().omitsRequiredBase()
+        ? Optional.of("its archiver does not say which base it has, so upgrade the archiver")
+        : problemOf(mark);
+  }
+
   private boolean hasProblem(OffsiteMark mark) {
     return problemOf(mark).isPresent();
   }
@@ -230,12 +238,27 @@ public record OffsiteState(
   /**
    * Whether an archive that registers was registered before. If so, its bases must not count: what
    * checks, drills and changes of the recovery keys have revealed about them is kept only with a
-   * registered name. A new archive has no base yet, because it stores none before it is registered.
+   * registered name. A new archive has no base yet, because it stores none before it is registered,
+   * and it has no mark to withdraw.
    */
-  public boolean isReturning(OffsiteMark report) {
+  public boolean isReturning(OffsiteCommand.Confirm first) {
+    OffsiteMark report = first.report();
     return report.archive().baseIndex() > 0
+        || first.withdraws()
         || Stream.concat(marks.stream(), forgotten.stream())
             .anyMatch(mark -> mark.archiveId().equals(report.archiveId()));
+  }
+
+  /** Another name under which a policy would count this archive a second time. */
+  public Optional<String> otherNameOf(OffsiteMark archive, OffsitePolicy counting) {
+    if (counting.required() < 2 || !counting.copies().contains(archive.copy())) {
+      return Optional.empty();
+    }
+    return archives().stream()
+        .filter(mark -> mark.archiveId().equals(archive.archiveId()))
+        .map(OffsiteMark::copy)
+        .filter(name -> !name.equals(archive.copy()) && counting.copies().contains(name))
+        .findFirst();
   }
 
   /** Remembers that an archive was declared gone. Beyond the bound, the first ones stay. */

@@ -44,6 +44,7 @@ record OffsiteHandler(
       // A misspelled name would stop new keys until two people correct it.
       Optional<String> problem =
           before.policy().copies().contains(copy) ? Optional.empty() : whyUnusable(copy);
+      problem = problem.or(() -> whyCountedTwice(before.mark(copy), next));
       if (problem.isPresent()) {
         return refused(problem.get());
       }
@@ -66,6 +67,21 @@ record OffsiteHandler(
     return mark.sequence() > 0
         ? Optional.empty()
         : Optional.of(copy + " has confirmed nothing yet; start 'quorumkeep backup follow' first");
+  }
+
+  /** A copy of an archive has the same ID, and nobody can tell it from another path to it. */
+  private Optional<String> whyCountedTwice(OffsiteMark mark, OffsitePolicy policy) {
+    return state
+        .offsite()
+        .otherNameOf(mark, policy)
+        .filter(other -> checksBases())
+        .map(
+            other ->
+                (mark.copy()
+                        + " and "
+                        + other
+                        + " are one archive or copies of one, which a policy")
+                    + " must not count twice; have one archiver follow to an empty location");
   }
 
   private Verdict waive(OffsiteCommand.Waive waive) {
@@ -119,18 +135,17 @@ record OffsiteHandler(
     return Feature.GUARDED_ARCHIVES.isEnabledAt(state.featureLevel());
   }
 
+  private boolean checksBases() {
+    return Feature.CHECKED_BASES.isEnabledAt(state.featureLevel());
+  }
+
   private boolean isInPolicy(String copy) {
     return state.offsite().policy().copies().contains(copy);
   }
 
   private Verdict confirm(OffsiteCommand.Confirm confirm) {
-    OffsiteMark sent = confirm.report();
-    OffsiteMark known = state.offsite().mark(sent.copy());
-    OffsiteMark report =
-        guardsArchives()
-            ? sent.reportedBy(principal)
-                .with(sent.archive().withMinBaseIndex(minBaseIndex(confirm, known)))
-            : sent;
+    OffsiteMark known = state.offsite().mark(confirm.report().copy());
+    OffsiteMark report = guardsArchives() ? asCounted(confirm, known) : confirm.report();
     boolean isNew = known.archiveId().isEmpty();
     if (isNew && state.offsite().archives().size() >= OffsitePolicy.MAX_COPIES) {
       return refused("too many archives are registered; run 'quorumkeep offsite forget'");
@@ -140,6 +155,10 @@ record OffsiteHandler(
           "another archive is registered as "
               + report.copy()
               + "; choose another name, or run 'quorumkeep offsite forget' if that one is gone");
+    }
+    Optional<String> twice = whyCountedTwice(report, state.offsite().policy());
+    if (isNew && twice.isPresent()) {
+      return refused(twice.get());
     }
     boolean changesHands = !known.principal().equals(report.principal());
     if (changesHands && !known.principal().isEmpty() && isInPolicy(report.copy())) {
@@ -184,14 +203,22 @@ record OffsiteHandler(
         });
   }
 
+  /** An archiver that names no base may still have the one that was found damaged. */
+  private OffsiteMark asCounted(OffsiteCommand.Confirm confirm, OffsiteMark known) {
+    ArchiveReport archive =
+        confirm.report().archive().withMinBaseIndex(minBaseIndex(confirm, known));
+    OffsiteMark report = confirm.report().reportedBy(principal).with(archive);
+    return checksBases() && archive.omitsRequiredBase() ? report.withdrawn() : report;
+  }
+
   /** The log index below which no base of the archive counts after this confirmation. */
   private long minBaseIndex(OffsiteCommand.Confirm confirm, OffsiteMark known) {
     long before = known.archive().minBaseIndex();
-    if (!Feature.CHECKED_BASES.isEnabledAt(state.featureLevel())) {
+    if (!checksBases()) {
       return before;
     }
     long index = writes.position().index();
-    if (known.archiveId().isEmpty() && state.offsite().isReturning(confirm.report())) {
+    if (known.archiveId().isEmpty() && state.offsite().isReturning(confirm)) {
       return index + 1;
     }
     // A second archiver may know neither of the damage nor of the next base yet, and must not

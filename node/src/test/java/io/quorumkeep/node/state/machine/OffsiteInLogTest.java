@@ -43,6 +43,7 @@ import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
+import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.ClusterFacts;
@@ -225,6 +226,68 @@ class OffsiteInLogTest extends RestoreFixture {
         .isEqualTo(OFF_SITE_COPY_REFUSED);
     assertThat(refusal(policy(2, "archives/main", "archives/typo")))
         .isEqualTo(OFF_SITE_COPY_REFUSED);
+  }
+
+  @Test
+  void givenOneArchiveUnderTwoNames_whenAPolicyCountsBoth_thenRefused() {
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+    accept(confirm(report(1).setArchive("again").setBaseIndex(1)));
+    accept(confirm(withNewBase(report(1).setArchive("again"))));
+    assertThat(restored.state().offsite().mark("archives/again").sequence()).isPositive();
+
+    assertThat(refusal(policy(2, "archives/main", "archives/again")))
+        .isEqualTo(OFF_SITE_COPY_REFUSED);
+    // With either name, the archive counts once. That is how it is renamed without a pause.
+    assertThat(refusal(policy(1, "archives/main", "archives/again"))).isEqualTo(APPROVAL_REQUIRED);
+  }
+
+  @Test
+  void givenPolicyOfTwoArchives_whenOneTakesTheNameOfTheOther_thenRefused() {
+    accept(confirm(report(1).setArchive("second").setArchiveId("second")));
+    accept(policy(2, "archives/main", "archives/second"));
+    accept(request(ForgetBackupArchiveRequest.newBuilder().setArchive("second").build()));
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+
+    assertThat(refusal(confirm(report(1).setArchive("second")))).isEqualTo(OFF_SITE_COPY_REFUSED);
+    accept(confirm(report(1).setArchive("second").setArchiveId("third")));
+  }
+
+  @Test
+  void givenFailedDrill_whenAnArchiverConfirmsWithoutNamingABase_thenVersionsWaitForANewOne() {
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+    accept(
+        request(
+            TextRequests.parse(
+                "RecordDrill exercise: 'backup drill' outcome: DRILL_OUTCOME_FAILED"
+                    + " damaged_archive_id: 'first'")));
+    accept(requests.rotate(KEY, 2));
+
+    accept(confirm(1));
+
+    assertThat(current()).isEqualTo(1);
+    OffsiteState offsite = restored.state().offsite();
+    assertThat(offsite.explain(offsite.mark("archives/main")).orElseThrow())
+        .contains("upgrade the archiver");
+    accept(confirm(withNewBase(report(1))));
+    assertThat(current()).isEqualTo(2);
+  }
+
+  @Test
+  void givenArchiveThatTheLogHasDropped_whenItRegistersAsDamaged_thenItsOldBaseDoesNotCount() {
+    accept(request(ForgetBackupArchiveRequest.newBuilder().setArchive("main").build()));
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+    accept(requests.rotate(KEY, 2));
+
+    accept(confirm(report(1).clearAuditSequence().clearChainHead().setDamaged(true)));
+    accept(confirm(report(1).setBaseIndex(1)));
+
+    assertThat(current()).isEqualTo(1);
+    accept(confirm(withNewBase(report(1))));
+    assertThat(current()).isEqualTo(2);
+  }
+
+  private static ConfirmOffsiteRequest.Builder withNewBase(ConfirmOffsiteRequest.Builder report) {
+    return report.setBaseIndex(report.getLogIndex() + 1);
   }
 
   @Test
