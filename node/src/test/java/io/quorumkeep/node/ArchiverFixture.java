@@ -44,6 +44,9 @@ import javax.security.auth.x500.X500Principal;
 final class ArchiverFixture implements ArchivedCluster {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+  /** Longer than an archiver waits for a change before it writes a segment anyway. */
+  private static final Duration PAST_FLUSH = Duration.ofSeconds(11);
+
   final List<String> log = new ArrayList<>();
   final AtomicLong confirmedSequence = new AtomicLong();
 
@@ -53,7 +56,7 @@ final class ArchiverFixture implements ArchivedCluster {
   CompletableFuture<?> baseGate = CompletableFuture.completedFuture(null);
 
   /** The time that passes with each step. */
-  Duration pace = Duration.ofSeconds(11);
+  Duration pace = PAST_FLUSH;
 
   private final SingleNode node;
   private final ApiGateway gateway;
@@ -101,6 +104,11 @@ final class ArchiverFixture implements ArchivedCluster {
 
   @Override
   public CompletableFuture<ReadLogResponse> readLog(ReadLogRequest request) {
+    if (request.getAwaitChange() && pace.compareTo(PAST_FLUSH) >= 0) {
+      // The node would wait in real time, although the next step reads whatever there is.
+      return CompletableFuture.completedFuture(
+          ReadLogResponse.newBuilder().setClusterId(request.getClusterId()).build());
+    }
     return call(SingleNode.ADMIN, request);
   }
 
