@@ -32,7 +32,11 @@ plan_part() { # PART
       plan_jobs packaging unit "libraries build columns"
       plan_jobs packaging compute packages
       ;;
-    ci) for each in "${ci_parts[@]}"; do plan_part "$each"; done ;;
+    ci)
+      # As the last job of its kind, this one would leave a core idle for minutes.
+      plan_jobs packaging unit "libraries build columns"
+      for each in "${ci_parts[@]}"; do plan_part "$each"; done
+      ;;
     rest)
       for each in "${ci_parts[@]}"; do
         case $each in first | interop) ;; *) plan_part "$each" ;; esac
