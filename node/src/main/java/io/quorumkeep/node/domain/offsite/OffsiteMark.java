@@ -67,6 +67,11 @@ public record OffsiteMark(
     return at(0, 0, null);
   }
 
+  /** No base before this log index counts from now on. */
+  OffsiteMark requiringBase(long baseIndex) {
+    return with(archive.withMinBaseIndex(Math.max(archive.minBaseIndex(), baseIndex)));
+  }
+
   public OffsiteMark with(ArchiveReport next) {
     return new OffsiteMark(
         copy, archiveId, sequence, index, confirmedAt, epochs, offer, principal, next);

@@ -173,7 +173,8 @@ public record OffsiteState(
   /** The same for an operator, who also needs to know if the archiver cannot mend it. */
   public Optional<String> explain(OffsiteMark mark) {
     // Only an archiver of 0.3 reports no location.
-    return mark.archive().location().isEmpty() && mark.archive().omitsRequiredBase()
+    boolean isTooOld = mark.archive().location().isEmpty();
+    return isTooOld && mark.sequence() == 0 && mark.archive().omitsRequiredBase()
         ? Optional.of("its archiver does not say which base it has, so upgrade the archiver")
         : problemOf(mark);
   }
@@ -215,10 +216,22 @@ public record OffsiteState(
             .map(
                 mark ->
                     mark.archiveId().equals(archiveId)
-                        ? mark.withdrawn().with(mark.archive().withMinBaseIndex(index))
+                        ? mark.withdrawn().requiringBase(index)
                         : mark)
             .toList(),
         backlog);
+  }
+
+  /** After an archiver has withdrawn bases, which then count under no name of the archive. */
+  public OffsiteState withoutBasesOf(OffsiteMark report) {
+    long index = report.archive().minBaseIndex();
+    List<OffsiteMark> all =
+        marks.stream()
+            .map(
+                mark ->
+                    mark.archiveId().equals(report.archiveId()) ? mark.requiringBase(index) : mark)
+            .toList();
+    return with(all, backlog).withdrawing(this::hasProblem);
   }
 
   /** Whether too few copies would have all confirmed changes without those on local disks. */

@@ -64,9 +64,16 @@ record OffsiteHandler(
     if (!mark.isArchive()) {
       return OffsiteRule.whyNotOffsite(copy, state.membership());
     }
-    return mark.sequence() > 0
-        ? Optional.empty()
-        : Optional.of(copy + " has confirmed nothing yet; start 'quorumkeep backup follow' first");
+    if (mark.sequence() > 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        state
+            .offsite()
+            .explain(mark)
+            .filter(problem -> checksBases())
+            .map(problem -> copy + " does not count until it has a new base: " + problem)
+            .orElse(copy + " has confirmed nothing yet; start 'quorumkeep backup follow' first"));
   }
 
   /** A copy of an archive has the same ID, and nobody can tell it from another path to it. */
@@ -81,7 +88,8 @@ record OffsiteHandler(
                         + " and "
                         + other
                         + " are one archive or copies of one, which a policy")
-                    + " must not count twice; have one archiver follow to an empty location");
+                    + " must not count twice; run 'quorumkeep offsite forget' for one name, and"
+                    + " follow to an empty location");
   }
 
   private Verdict waive(OffsiteCommand.Waive waive) {
@@ -173,12 +181,13 @@ record OffsiteHandler(
       // The receiving node has the record once it has applied this entry, and submits again.
       return Verdict.refused(ChangeChecks.EPOCH_STALE);
     }
-    boolean withdraws = confirm.withdraws() && known.sequence() > 0;
+    boolean isDiscounted = report.sequence() < confirm.report().sequence();
+    boolean withdraws = (confirm.withdraws() || isDiscounted) && known.sequence() > 0;
     if (!isNew
         && !withdraws
         && (report.sequence() < known.sequence()
             || (report.epochs().equals(known.epochs()) && !changesHands))) {
-      return Verdict.unrecorded(() -> writes.offsite().confirm(report));
+      return Verdict.unrecorded(() -> store(confirm, report));
     }
     return accepted(
         ApprovalStatus.Cleared.FREE,
@@ -197,10 +206,17 @@ record OffsiteHandler(
                           gone ->
                               gone.archiveId().equals(report.archiveId())
                                   && gone.principal().equals(report.principal())));
-          writes.offsite().confirm(report);
+          store(confirm, report);
           writes.offsite().changed();
           writes.erasure().archivesChanged(sequence, principal);
         });
+  }
+
+  private void store(OffsiteCommand.Confirm confirm, OffsiteMark report) {
+    if (confirm.withdraws() && checksBases()) {
+      writes.offsite().put(state.offsite().withoutBasesOf(report));
+    }
+    writes.offsite().confirm(report);
   }
 
   /** An archiver that names no base may still have the one that was found damaged. */

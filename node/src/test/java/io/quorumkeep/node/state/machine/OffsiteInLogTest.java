@@ -255,19 +255,13 @@ class OffsiteInLogTest extends RestoreFixture {
   @Test
   void givenFailedDrill_whenAnArchiverConfirmsWithoutNamingABase_thenVersionsWaitForANewOne() {
     raiseRestoredTo(Feature.CHECKED_BASES.level());
-    accept(
-        request(
-            TextRequests.parse(
-                "RecordDrill exercise: 'backup drill' outcome: DRILL_OUTCOME_FAILED"
-                    + " damaged_archive_id: 'first'")));
+    accept(failedDrill());
     accept(requests.rotate(KEY, 2));
 
     accept(confirm(1));
 
     assertThat(current()).isEqualTo(1);
-    OffsiteState offsite = restored.state().offsite();
-    assertThat(offsite.explain(offsite.mark("archives/main")).orElseThrow())
-        .contains("upgrade the archiver");
+    assertThat(problemOfMain()).contains("upgrade the archiver");
     accept(confirm(withNewBase(report(1))));
     assertThat(current()).isEqualTo(2);
   }
@@ -284,6 +278,55 @@ class OffsiteInLogTest extends RestoreFixture {
     assertThat(current()).isEqualTo(1);
     accept(confirm(withNewBase(report(1))));
     assertThat(current()).isEqualTo(2);
+  }
+
+  @Test
+  void givenDamagedArchiveThatCountedAtLevel16_whenFinalized_thenItStopsAndErasuresComplete() {
+    raiseRestoredTo(Feature.ARCHIVE_DETAILS.level());
+    accept(failedDrill());
+    accept(confirm(1));
+    assertThat(restored.state().offsite().confirmedSequence()).isPositive();
+    assertThat(problemOfMain()).isEmpty();
+    eraseOnMembers();
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+
+    accept(confirm(2));
+
+    assertThat(restored.state().offsite().confirmedSequence()).isZero();
+    assertThat(restored.state().certificates(0, 1)).hasSize(1);
+  }
+
+  @Test
+  void givenOneArchiveUnderTwoNames_whenOneArchiverFindsDamage_thenBothNeedANewBase() {
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+    accept(confirm(report(1).setArchive("again").setBaseIndex(1)));
+    long base = withNewBase(report(1)).getBaseIndex();
+    accept(confirm(report(1).setBaseIndex(base)));
+    ConfirmOffsiteRequest.Builder damage =
+        report(1).setArchive("again").clearAuditSequence().clearChainHead().setDamaged(true);
+    accept(requests.rotate(KEY, 2));
+
+    accept(confirm(damage.setBaseIndex(base)));
+
+    assertThat(restored.state().offsite().confirmedSequence()).isZero();
+    accept(confirm(report(1).setBaseIndex(base)));
+    assertThat(current()).isEqualTo(1);
+    accept(confirm(withNewBase(report(1))));
+    accept(confirm(damage));
+    assertThat(current()).isEqualTo(2);
+    assertThat(restored.state().offsite().confirmedSequence()).isPositive();
+  }
+
+  private Command failedDrill() {
+    return request(
+        TextRequests.parse(
+            "RecordDrill exercise: 'backup drill' outcome: DRILL_OUTCOME_FAILED"
+                + " damaged_archive_id: 'first'"));
+  }
+
+  private String problemOfMain() {
+    OffsiteState offsite = restored.state().offsite();
+    return offsite.explain(offsite.mark("archives/main")).orElse("");
   }
 
   private static ConfirmOffsiteRequest.Builder withNewBase(ConfirmOffsiteRequest.Builder report) {
