@@ -3,6 +3,8 @@ package io.quorumkeep.it.simulation;
 
 import com.google.protobuf.ByteString;
 import io.quorumkeep.it.simulation.EventLoop.Scope;
+import io.quorumkeep.node.domain.batch.Batch;
+import io.quorumkeep.node.state.codec.LogCodec;
 import io.quorumkeep.raft.AppendException;
 import io.quorumkeep.raft.AppendException.Outcome;
 import io.quorumkeep.raft.LogPosition;
@@ -11,8 +13,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +35,13 @@ final class SimLog {
   private static final long MILLISECOND = 1_000_000;
   private static final int MAX_UNDER_WAY = 4_096;
 
+  /**
+   * How many restarts of its node a copy of a batch may outlive. The state remembers 64 processes
+   * of a node. A real copy outlives far fewer, because a leader takes batches in order, and drops
+   * them when it no longer leads.
+   */
+  private static final int MAX_RESTARTS = 60;
+
   private final EventLoop loop;
   private final SimulationTrace journal;
   private final SeededRandom random;
@@ -39,6 +51,7 @@ final class SimLog {
   private final int maxEntryBytes;
   private final Scope world = new Scope();
   private final List<Committed> committed = new ArrayList<>();
+  private final Map<String, List<Long>> processesByNode = new TreeMap<>();
   private final Deque<Proposal> underWay = new ArrayDeque<>();
   private List<SimNode> nodes = List.of();
   private @Nullable SimNode leader;
@@ -204,15 +217,33 @@ final class SimLog {
   }
 
   private ByteString withOldBatches(ByteString entry) {
+    if (!journal.strikes(Fault.BATCHES_AGAIN, 200)) {
+      return entry;
+    }
+    ByteString old = random.pick(committed).bytes();
     // In protobuf one entry after another is an entry with the batches of both and the last clock.
-    return journal.strikes(Fault.BATCHES_AGAIN, 200)
-        ? random.pick(committed).bytes().concat(entry)
-        : entry;
+    return batchesOf(old).allMatch(this::mayStillBeUnderWay) ? old.concat(entry) : entry;
+  }
+
+  private boolean mayStillBeUnderWay(Batch batch) {
+    List<Long> processes = processesOf(batch);
+    return processes.size() - processes.indexOf(batch.incarnation()) <= MAX_RESTARTS;
+  }
+
+  private List<Long> processesOf(Batch batch) {
+    return processesByNode.computeIfAbsent(batch.node(), node -> new ArrayList<>());
+  }
+
+  private static Stream<Batch> batchesOf(ByteString entry) {
+    return LogCodec.decodeEntry(entry).batches().stream();
   }
 
   private void add(LogPosition position, ByteString bytes, Instant proposedAt) {
     ByteString entry = BugInjector.entryAsCommitted(bug, bytes, referenceReplica.state());
     committed.add(new Committed(position, entry));
+    batchesOf(entry)
+        .filter(batch -> !processesOf(batch).contains(batch.incarnation()))
+        .forEach(batch -> processesOf(batch).add(batch.incarnation()));
     journal.note(() -> "committed " + position + ", " + entry.size() + " bytes");
     referenceReplica.apply(position, entry, proposedAt);
   }
