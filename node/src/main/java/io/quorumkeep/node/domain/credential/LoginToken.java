@@ -30,13 +30,13 @@ public record LoginToken(
     boolean notRenewable,
     String displayName)
     implements Resource {
-  /** No token lives longer without a renewal. */
   /** Tokens in a cluster. */
   public static final int MAX_TOKENS = 20_000;
 
   /** Those of one principal, so that it cannot evict the tokens of all others. */
   public static final int MAX_TOKENS_OF_ONE = 1_000;
 
+  /** No token lives longer without a renewal. */
   private static final Duration LONGEST = Duration.ofDays(32);
 
   /**

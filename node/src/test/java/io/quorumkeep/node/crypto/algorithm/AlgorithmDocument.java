@@ -54,7 +54,6 @@ final class AlgorithmDocument {
     return table.toString();
   }
 
-  /** One row for each scheme. */
   /** Schemes with the same use and key types share a row. */
   static String schemes() {
     Map<String, StringJoiner> rows = new LinkedHashMap<>();
