@@ -148,8 +148,11 @@ class UsersOfPrivateKeysTest {
           new JarSigner.Builder(
               key.remote().getPrivate(),
               CertificateFactory.getInstance("X.509").generateCertPath(List.of(certificate)));
+      // By default, Java chooses PKCS #1 v1.5 for RSA, and newer versions choose SHA-384 for P-256.
       if (kind.startsWith("RSA")) {
-        signer.signatureAlgorithm("RSASSA-PSS"); // without it, Java takes a scheme from before
+        signer.signatureAlgorithm("RSASSA-PSS");
+      } else if (kind.equals("EC_P256")) {
+        signer.signatureAlgorithm("SHA256withECDSA");
       }
       signer.build().sign(from, to);
     }
