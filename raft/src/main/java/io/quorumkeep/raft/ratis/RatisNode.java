@@ -431,6 +431,7 @@ public final class RatisNode implements RaftNode {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot close " + self, e);
     } finally {
+      credentials.certificates().detach();
       mark.close();
     }
   }

@@ -31,8 +31,8 @@ public final class PeerCertificateVerifier extends X509ExtendedTrustManager {
 
   private volatile X509ExtendedTrustManager clusterCa;
   private final String prefix;
-  private final RaftMembership members;
-  private final BiPredicate<String, CertificatePath> revocations;
+  private volatile RaftMembership members;
+  private volatile BiPredicate<String, CertificatePath> revocations;
 
   /** Whom this node has connected to. TLS does not tell when such a connection ends. */
   private final Set<Map.Entry<String, CertificatePath>> servers = ConcurrentHashMap.newKeySet();
@@ -51,6 +51,16 @@ public final class PeerCertificateVerifier extends X509ExtendedTrustManager {
   /** Believes other CAs from now on, also of peers that are connected already. */
   void trust(X509ExtendedTrustManager authorities) {
     clusterCa = authorities;
+  }
+
+  /**
+   * Drops all references to a node that has closed, and accepts no member afterwards. Native code
+   * holds this verifier until its TLS context is collected, and the node holds that context. So
+   * without this call, neither could ever be collected.
+   */
+  public void detach() {
+    members = new RaftMembership(List.of());
+    revocations = (principal, path) -> true;
   }
 
   /**
