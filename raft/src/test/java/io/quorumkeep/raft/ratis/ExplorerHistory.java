@@ -275,7 +275,9 @@ final class ExplorerHistory implements AutoCloseable {
             introduce();
             commit();
             if (requireNonNull(change.get()).isDone()) {
+              // Each request writes a configuration, and followers learn its commit only later.
               leader()
+                  .filter(now -> now.log().status().members().size() < NODES.size())
                   .ifPresent(
                       now ->
                           change.set(
