@@ -69,8 +69,7 @@ final class ConfigurationGuard {
     // This caches the configurations while the files still match the log.
     history.inForce();
     try {
-      change.run();
-      state.writes().overwritten();
+      state.writes().overwrite(change);
     } finally {
       restore();
     }

@@ -51,7 +51,7 @@ final class SerialAppends {
       long first = append.getEntries(0).getIndex();
       // A leader's own log may still grow. Ratis takes index 0 for flushed from the start.
       if (!division.getInfo().isLeader() && first >= log.getNextIndex() && first > 0) {
-        take.run();
+        state.writes().append(first, take);
         return Optional.empty();
       }
       boolean isRepetition =

@@ -59,18 +59,18 @@ class FollowerLogTest {
   @Test
   void givenOverwrite_whenAnotherAppendIsQueuedBehindIt_thenItIsNotAcknowledgedBeforeTheWrite() {
     CompletableFuture<Void> earlier = stallWithEntry(at(2, 2), at(1, 1));
-    var overwrite = appendWithoutReply(at(3, 2), at(1, 1));
-    var next = appendWithoutReply(at(3, 3), at(3, 2));
 
-    CompletableFuture<Void> disk = n3.stall();
-    earlier.complete(null);
+    assertFirstOfTwoAppendsWaitsForTheDisk(at(3, 2), at(1, 1), earlier);
+  }
 
-    Awaitility.await()
-        .during(Duration.ofSeconds(1))
-        .failFast(overwrite::isDone)
-        .until(() -> disk.getNumberOfDependents() > 0);
-    disk.complete(null);
-    assertThat(next.join().getMatchIndex()).isEqualTo(3);
+  @Test
+  void givenOverwriteByASnapshot_whenTwoAppendsFollow_thenNoneIsAcknowledgedBeforeTheWrite()
+      throws IOException {
+    n3.append(1, at(1, 1), 1, "x x x x").join();
+    CompletableFuture<Void> earlier = stallWithEntry(at(2, 6), at(1, 5));
+    assertDiskIsSlow(n3.install(n3.snapshot(at(3, 4), n3.entry(1, 0, "123"))));
+
+    assertFirstOfTwoAppendsWaitsForTheDisk(at(3, 4), at(1, 3), earlier);
   }
 
   @Test
@@ -209,6 +209,23 @@ class FollowerLogTest {
     n3.append(2, at(2, 4), 5, "x").join();
     n3.awaitApplied(5);
     assertThat(n3.node().division().getRaftLog().getStartIndex()).isEqualTo(5);
+  }
+
+  /** Queues both appends behind an earlier write, and then lets the disk hang at their fsync. */
+  private void assertFirstOfTwoAppendsWaitsForTheDisk(
+      LogPosition entry, LogPosition previous, CompletableFuture<Void> earlier) {
+    var first = appendWithoutReply(entry, previous);
+    var second = appendWithoutReply(at(entry.term(), entry.index() + 1), entry);
+
+    CompletableFuture<Void> disk = n3.stall();
+    earlier.complete(null);
+
+    Awaitility.await()
+        .during(Duration.ofSeconds(1))
+        .failFast(first::isDone)
+        .until(() -> disk.getNumberOfDependents() > 0);
+    disk.complete(null);
+    assertThat(second.join().getMatchIndex()).isEqualTo(entry.index() + 1);
   }
 
   private CompletableFuture<Void> stallWithEntry(LogPosition entry, LogPosition previous) {

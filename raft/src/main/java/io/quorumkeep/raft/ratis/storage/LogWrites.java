@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 
 /**
@@ -26,6 +27,9 @@ public final class LogWrites {
   private final RaftServer.Division division;
   private volatile CompletableFuture<?> overwrite = CompletableFuture.completedFuture(null);
 
+  /** The highest index that the log had before an overwrite. The lock of the log guards it. */
+  private long highestOverwritten = RaftLog.INVALID_LOG_INDEX;
+
   public LogWrites(RaftServer.Division division) {
     this.division = division;
   }
@@ -38,9 +42,24 @@ public final class LogWrites {
         .join();
   }
 
-  /** Call it after entries may have been overwritten, and before any others are appended. */
-  public void overwritten() {
+  /** Runs a change that may truncate the log. Call it under the lock of the log. */
+  public void overwrite(Runnable change) {
+    highestOverwritten = Math.max(highestOverwritten, division.getRaftLog().getNextIndex() - 1);
+    change.run();
     overwrite = barrier();
+  }
+
+  /**
+   * Runs an append at the end of the log. Call it under the lock of the log.
+   *
+   * <p>Ratis forgets the old end of a truncated log only with its next fsync. A snapshot truncates
+   * the log without one, so an append that reuses an index needs a barrier of its own.
+   */
+  public void append(long firstIndex, Runnable append) {
+    append.run();
+    if (firstIndex <= highestOverwritten) {
+      var unused = barrier();
+    }
   }
 
   /** While this holds, Ratis's flush index may refer to entries that the log no longer has. */
