@@ -4,6 +4,7 @@ package io.quorumkeep.node.domain.erasure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumkeep.common.Feature;
 import io.quorumkeep.node.domain.CorruptLogException;
 import io.quorumkeep.node.domain.KeyName;
 import io.quorumkeep.node.domain.Principal;
@@ -32,6 +33,7 @@ class ErasureDeciderTest {
   private ErasureState state = ErasureState.start().founded("c".repeat(64));
   private Instant now = NOON;
   private long index = 100;
+  private int level = 16;
 
   /** How far a state is, in the order of the steps. */
   private enum Stage {
@@ -90,6 +92,19 @@ class ErasureDeciderTest {
     reach(Stage.STARTED);
 
     assertThat(rejection(start())).isEqualTo(RejectionReason.ERASURE_RUNNING);
+  }
+
+  @Test
+  void givenErasureThatWaits_whenAMajorityHasAttested_thenAnotherMayTakeOver() {
+    level = Feature.SUCCESSIVE_ERASURES.level();
+    reach(Stage.PURGING);
+    take(new ErasureCommand.AttestErasure(2, "n1", 1_000, 7));
+    assertThat(rejection(start())).isEqualTo(RejectionReason.ERASURE_RUNNING);
+
+    take(new ErasureCommand.AttestErasure(2, "n2", 1_000, 7));
+    take(start());
+
+    assertThat(run().toEpoch()).isEqualTo(3);
   }
 
   @Test
@@ -358,7 +373,7 @@ class ErasureDeciderTest {
 
   private ErasureDecision decide(ErasureCommand step) {
     return ErasureDecider.decide(
-        state, step, this::materialOf, new ErasureDecider.Position(now, index, ALICE, 16));
+        state, step, this::materialOf, new ErasureDecider.Position(now, index, ALICE, level));
   }
 
   private RejectionReason rejection(ErasureCommand step) {
