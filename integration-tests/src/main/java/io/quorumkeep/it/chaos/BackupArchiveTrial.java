@@ -68,11 +68,12 @@ final class BackupArchiveTrial implements Callable<Integer> {
       description = "Round trip to the archive. Default: ${DEFAULT-VALUE}")
   private int roundTripMillis = 40;
 
+  /** A run's rate varies by a fifth on a shared host, so a few pairs cannot show a tenth. */
   @Option(
       names = "--rounds",
       paramLabel = "N",
       description = "Pairs of runs with and without the follower. Default: ${DEFAULT-VALUE}")
-  private int rounds = 4;
+  private int rounds = 24;
 
   @Option(
       names = "--seconds",
