@@ -62,6 +62,7 @@ final class ArchiverFixture implements ArchivedCluster {
   private final ApiGateway gateway;
   private final Archiver archiver;
   private Instant now = Instant.EPOCH;
+  private CompletableFuture<?> confirming = CompletableFuture.completedFuture(null);
 
   ArchiverFixture(SingleNode node, ObjectStore store, int keepBases) {
     this.node = node;
@@ -94,8 +95,13 @@ final class ArchiverFixture implements ArchivedCluster {
     return log.stream().anyMatch(line -> line.contains("is damaged"));
   }
 
+  /** A confirmation can itself add an audit record, so it must have ended before the comparison. */
   void catchUp() {
-    runUntil(() -> confirmedSequence.get() == node.auditSequence());
+    runUntil(
+        () -> {
+          await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(confirming::isDone);
+          return confirmedSequence.get() == node.auditSequence();
+        });
   }
 
   <A extends Message> CompletableFuture<A> call(Principal caller, Message request) {
@@ -156,6 +162,8 @@ final class ArchiverFixture implements ArchivedCluster {
   public CompletableFuture<ConfirmOffsiteResponse> confirm(ConfirmOffsiteRequest request) {
     lastConfirmation = request;
     confirmedSequence.accumulateAndGet(request.getAuditSequence(), Math::max);
-    return call(SingleNode.ADMIN, request);
+    CompletableFuture<ConfirmOffsiteResponse> response = call(SingleNode.ADMIN, request);
+    confirming = response;
+    return response;
   }
 }
