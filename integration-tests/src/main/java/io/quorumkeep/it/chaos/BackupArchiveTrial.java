@@ -68,7 +68,7 @@ final class BackupArchiveTrial implements Callable<Integer> {
       description = "Round trip to the archive. Default: ${DEFAULT-VALUE}")
   private int roundTripMillis = 40;
 
-  /** A run's rate varies by a fifth on a shared host, so a few pairs cannot show a tenth. */
+  /** Rates vary by about 20% on a shared host, so it takes many pairs to detect a cost of 10%. */
   @Option(
       names = "--rounds",
       paramLabel = "N",
