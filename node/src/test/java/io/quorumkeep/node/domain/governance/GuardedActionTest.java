@@ -41,6 +41,25 @@ class GuardedActionTest {
     assertThat(action.target()).isEqualTo(text);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "RECOVER_KEY, namespaces/pay, true",
+    "RECOVER_KEY, namespaces/pay/keys/card, true",
+    "RECOVER_KEY, namespaces/pay/keys/card/versions/2, false",
+    "RECOVER_KEY, namespaces/pay/keys/card2, false",
+    "RECOVER_KEY, namespaces/payroll, false",
+    "DESTROY_KEY, namespaces/pay/keys/card, false",
+  })
+  void givenRecoveryOfAVersion_whenAnotherActionIsProposed_thenOnlyItsKeyOrNamespaceIncludesIt(
+      GuardedOperation operation, String text, boolean includes) {
+    GuardedAction recovery =
+        GuardedAction.parse(
+            GuardedOperation.RECOVER_KEY, "namespaces/pay/keys/card/versions/3", null, "");
+
+    assertThat(GuardedAction.parse(operation, text, null, "").includes(recovery))
+        .isEqualTo(includes);
+  }
+
   @Test
   void givenPolicy_whenProposed_thenOnlyAGrantOnItsWholeNamespaceCoversIt() {
     GuardedAction action = GuardedAction.ofPolicy("pay", NamespacePolicy.DEFAULT);

@@ -18,6 +18,7 @@ import io.quorumkeep.node.domain.offsite.OffsiteMark;
 import io.quorumkeep.node.domain.offsite.OffsitePolicy;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.offsite.RecoveryKeys;
+import io.quorumkeep.node.domain.policy.BuiltInRoles;
 import io.quorumkeep.node.domain.policy.Conditions;
 import io.quorumkeep.node.domain.policy.Grant;
 import io.quorumkeep.node.domain.policy.GrantEffect;
@@ -50,6 +51,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProductionCheckTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
@@ -75,10 +78,22 @@ class ProductionCheckTest {
           opens("witnesses", cluster -> cluster.witnessProblems.add("it does not respond")),
           opens("dual-control", cluster -> cluster.grants.remove(0)),
           opens("dual-control", cluster -> cluster.retire(TrustKind.CERTIFICATE, "bob")),
+          opens("dual-control", cluster -> cluster.denyApprovals("example.org/bob")),
+          opens(
+              "dual-control",
+              cluster -> {
+                cluster.grants.remove(0);
+                cluster.allow("cleo", "example.org/staff/cleo", Permission.APPROVE_PROPOSAL);
+                cluster.denyApprovals("example.org/staff/*");
+              }),
           opens("dual-control:pay", cluster -> cluster.withoutApprovals.add("pay")),
           opens(
               "wide-grants:all",
               cluster -> cluster.allow("all", "example.org/app", Permission.DECRYPT)),
+          opens(
+              "wide-grants:staff",
+              cluster -> cluster.allow("staff", "example.org/staff/*", Permission.CREATE_GRANT)),
+          opens("wide-grants:staff", cluster -> cluster.appoint("staff", "example.org/staff/*")),
           opens(
               "unmatched-grants:typo",
               cluster -> cluster.allow("typo", "exampel.org/app", Permission.GET_KEY)),
@@ -145,6 +160,61 @@ class ProductionCheckTest {
     cluster.baseAt = null;
 
     assertThat(cluster.findings(Finding.State.UNKNOWN)).contains("backup");
+  }
+
+  @Test
+  void givenThreeAdministrators_whenAFourthIsAppointed_thenTheirGrantsAreTooWide() {
+    Cluster cluster = new Cluster();
+    cluster.appoint(Grant.BOOTSTRAP_ADMIN, "example.org/admin");
+    cluster.appoint("cleo", "example.org/cleo");
+    cluster.appoint("dan", "example.org/dan");
+    assertThat(cluster.findings(Finding.State.GAP)).isEmpty();
+
+    cluster.appoint("eve", "example.org/eve");
+
+    assertThat(cluster.findings(Finding.State.GAP))
+        .containsExactly("wide-grants:cleo", "wide-grants:dan", "wide-grants:eve");
+  }
+
+  @Test
+  void givenDenyForSomebodyElse_whenChecked_thenBothApproversCount() {
+    Cluster cluster = new Cluster();
+    cluster.denyApprovals("example.org/eve");
+    cluster.denyApprovals("example.org/staff/*");
+
+    assertThat(cluster.findings(Finding.State.GAP)).isEmpty();
+  }
+
+  @Test
+  void givenBaseThatNobodyHasChecked_whenChecked_thenTheOffsiteCopyIsUnknown() {
+    Cluster cluster = new Cluster();
+    cluster.isBaseChecked = false;
+
+    assertThat(cluster.findings(Finding.State.UNKNOWN)).contains("offsite");
+  }
+
+  @Test
+  void givenRecentBaseThatWasFoundDamaged_whenChecked_thenItIsNoEvidenceOfABackup() {
+    Cluster cluster = new Cluster();
+    cluster.minBaseIndex = 2;
+
+    assertThat(cluster.findings(Finding.State.UNKNOWN)).contains("backup");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "365, 21, false",
+    "365, 20, true",
+    "365, -1, true",
+    "30, 6, false",
+    "30, 5, true",
+  })
+  void givenCertificate_whenItsEndIsWithinThreeWeeksAndAFifthOfItsLife_thenRenewalIsOverdue(
+      int daysOfLife, int daysLeft, boolean isOverdue) {
+    Instant end = NOW.plus(Duration.ofDays(daysLeft));
+    Instant issued = end.minus(Duration.ofDays(daysOfLife));
+
+    assertThat(ProductionCheck.isRenewalOverdue(issued, end, NOW)).isEqualTo(isOverdue);
   }
 
   @Test
@@ -217,6 +287,8 @@ class ProductionCheckTest {
     boolean hasDevelopmentCa;
     boolean hasDevelopmentRecoveryKey;
     boolean isArchiveLocal;
+    boolean isBaseChecked = true;
+    long minBaseIndex;
     boolean hasKafka = true;
     int recoveryKeys = 1;
     int witnesses = 1;
@@ -267,18 +339,31 @@ class ProductionCheckTest {
     }
 
     void allow(String id, String who, Permission permission) {
+      grant(id, who, permission, GrantEffect.ALLOW, "");
+    }
+
+    void appoint(String id, String who) {
+      grant(id, who, Permission.DECRYPT, GrantEffect.ALLOW, BuiltInRoles.ADMINISTRATOR);
+    }
+
+    void denyApprovals(String who) {
+      grant("deny-" + grants.size(), who, Permission.APPROVE_PROPOSAL, GrantEffect.DENY, "");
+    }
+
+    private void grant(
+        String id, String who, Permission permission, GrantEffect effect, String role) {
       grants.add(
           new Grant(
               id,
               new PrincipalPattern("spiffe://" + who),
               ResourcePattern.EVERYTHING,
               List.of(permission),
-              GrantEffect.ALLOW,
+              effect,
               NOW,
               "spiffe://example.org/admin",
               Conditions.NONE,
               0,
-              "",
+              role,
               ""));
     }
 
@@ -396,7 +481,8 @@ class ProductionCheckTest {
 
     @Override
     public OffsiteState offsite() {
-      ArchiveReport archive = new ArchiveReport("somewhere", isArchiveLocal, 1, List.of(), 0, true);
+      ArchiveReport archive =
+          new ArchiveReport("somewhere", isArchiveLocal, 1, List.of(), minBaseIndex, isBaseChecked);
       OffsiteMark mark =
           new OffsiteMark("archives/main", "id", 1, 1, confirmedAt, List.of(1), "", "", archive);
       return new OffsiteState(

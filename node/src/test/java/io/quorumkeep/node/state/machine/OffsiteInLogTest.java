@@ -43,6 +43,7 @@ import io.quorumkeep.node.domain.key.WrappedMaterial;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
+import io.quorumkeep.node.domain.offsite.OffsitePolicy;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
@@ -278,6 +279,42 @@ class OffsiteInLogTest extends RestoreFixture {
     assertThat(current()).isEqualTo(1);
     accept(confirm(withNewBase(report(1))));
     assertThat(current()).isEqualTo(2);
+  }
+
+  @Test
+  void givenArchiveThatTheLogHasDropped_whenItRegistersWithABase_thenThatBaseDoesNotCount() {
+    accept(request(ForgetBackupArchiveRequest.newBuilder().setArchive("main").build()));
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+    accept(requests.rotate(KEY, 2));
+    ConfirmOffsiteRequest.Builder returning = report(1);
+
+    accept(confirm(returning.setBaseIndex(returning.getLogIndex())));
+
+    assertThat(current()).isEqualTo(1);
+    accept(confirm(withNewBase(report(1))));
+    assertThat(current()).isEqualTo(2);
+  }
+
+  @Test
+  void givenRegisteredArchive_whenArchivesRegisterWithoutABase_thenOnlyTheKnownOneNeedsANewBase() {
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+
+    accept(confirm(report(1).setArchive("renamed")));
+    accept(confirm(report(1).setArchive("new").setArchiveId("new")));
+
+    assertThat(restored.state().offsite().mark("archives/renamed").sequence()).isZero();
+    assertThat(restored.state().offsite().mark("archives/new").sequence()).isPositive();
+  }
+
+  @Test
+  void givenTheMostArchives_whenOneMoreRegisters_thenRefusedAndTheOthersStillConfirm() {
+    for (int i = 1; i < OffsitePolicy.MAX_COPIES; i++) {
+      accept(confirm(report(1).setArchive("a" + i).setArchiveId("a" + i)));
+    }
+
+    assertThat(refusal(confirm(report(1).setArchive("last").setArchiveId("last"))))
+        .isEqualTo(OFF_SITE_COPY_REFUSED);
+    accept(confirm(1));
   }
 
   @Test
