@@ -125,6 +125,18 @@ class DualControlTest {
   }
 
   @Test
+  void givenApproverWhoHasLostTheRight_whenTheProposalIsUsed_thenItNeedsAnotherApproval() {
+    assertDone(propose("p", setting(LOWER)), approve(SECOND, "p"));
+    assertDone(
+        propose("q", GuardedAction.ofGrant("second")),
+        approve(APPROVER, "q"),
+        revoke("second", "q"));
+
+    assertThat(reason(replica.one(set(LOWER, "p")))).isEqualTo(RejectionReason.APPROVALS_MISSING);
+    assertDone(approve(APPROVER, "p"), set(LOWER, "p"));
+  }
+
+  @Test
   void givenRequestThatUsedAProposal_whenItComesAgain_thenTheSameReplyAndNoSecondEffect() {
     assertDone(propose("p", setting(LOWER)), approve(APPROVER, "p"));
     Command set = set(LOWER, "p");
