@@ -37,6 +37,14 @@ class RecoveryKeysTest {
   }
 
   @Test
+  void givenArchiverThatNamesNoKeys_whenAKeyIsRemoved_thenItsArchiveStopsCounting() {
+    RecoveryKeys replaced = start.with(of("n1", "new")).with(of("n2", "new"));
+
+    assertThat(ArchiveReport.NONE.problem(start)).isEmpty();
+    assertThat(ArchiveReport.NONE.problem(replaced)).isPresent();
+  }
+
+  @Test
   void givenReports_whenCompared_thenEveryDifferenceIsNew() {
     assertThat(List.of(of("n1", "old"), of("n3"))).allMatch(start::knows);
     assertThat(List.of(of("n1", "new"), of("n1"), of("n3", "old"))).noneMatch(start::knows);
