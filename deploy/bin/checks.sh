@@ -265,7 +265,8 @@ check_tool() {
 }
 
 check_mutants() { # [MODULE]
-  mvn -B -ntp -Dquick=tests --projects "${1:-node}" --also-make test-compile pitest:mutationCoverage -DfailWhenNoMutations=false
+  mvn -B -ntp -Dquick=tests --projects "${1:-node,client/cli}" --also-make test-compile pitest:mutationCoverage \
+    -DfailWhenNoMutations=false
 }
 
 check_all_on_newest_jdk() {

@@ -31,6 +31,7 @@ class ErasureCheckTest {
     assertThat(places()).singleElement().asString().contains("erasure finalize");
 
     certificates.add(turnedAt(21).build());
+    history.add(event("UPDATED", 25));
     assertThat(places()).isEmpty();
 
     history.add(event("IMAGE_DELETED", 30));
@@ -63,7 +64,15 @@ class ErasureCheckTest {
     restores.add(Restore.newBuilder().setFormerClusterId("first").setRestoreTime(at(5)).build());
     restores.add(Restore.newBuilder().setFormerClusterId("second").setRestoreTime(at(15)).build());
 
-    assertThat(places()).singleElement().asString().contains("former cluster second");
+    assertThat(places()).singleElement().asString().contains("former cluster second: delete");
+  }
+
+  @Test
+  void givenClone_whenChecked_thenNobodyIsToldToDeleteItsSource() {
+    certificates.add(turnedAt(21).build());
+    restores.add(Restore.newBuilder().setRestoreTime(at(15)).addCloneSources("source").build());
+
+    assertThat(places()).singleElement().asString().contains("clone").doesNotContain("delete");
   }
 
   @ParameterizedTest
