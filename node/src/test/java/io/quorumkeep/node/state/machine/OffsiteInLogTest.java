@@ -307,7 +307,7 @@ class OffsiteInLogTest extends RestoreFixture {
   }
 
   @Test
-  void givenTheMostArchives_whenOneMoreRegisters_thenRefusedAndTheOthersStillConfirm() {
+  void givenArchivesAtTheLimit_whenOneMoreRegisters_thenRefusedAndTheOthersStillConfirm() {
     for (int i = 1; i < OffsitePolicy.MAX_COPIES; i++) {
       accept(confirm(report(1).setArchive("a" + i).setArchiveId("a" + i)));
     }

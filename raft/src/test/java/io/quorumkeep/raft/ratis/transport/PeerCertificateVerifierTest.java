@@ -19,7 +19,7 @@ class PeerCertificateVerifierTest {
   @TempDir private Path directory;
 
   @Test
-  void givenConnectedMember_whenTheVerifierIsDetached_thenTheMemberIsRefused()
+  void givenAcceptedMember_whenTheVerifierIsDetached_thenTheMemberIsRefused()
       throws CertificateException {
     try (PeerCredentials credentials =
         new PeerCredentials(
