@@ -146,6 +146,26 @@ class KeyEvolutionTest {
     assertThat(versions().map(cell -> cell.get()[1]).distinct()).containsExactly(kinds);
   }
 
+  /**
+   * The API derives an event's type from the name of its record, and clients compare that text. For
+   * example, the CLI would report a key as erased too early if it missed a deletion.
+   */
+  @Test
+  void givenReleasedEvents_whenTheirTypesAreDerived_thenNoneHasChanged() {
+    String released =
+        """
+        Created Activated Rotated RotationTriggered Suspended Reactivated Deactivated Compromised
+        Updated ExpiryWarned DestructionScheduled DestructionCancelled Destroyed Archived Recovered
+        ImageDeleted AttributesSet Extended
+        """;
+
+    assertThat(KeyEvent.class.getPermittedSubclasses())
+        .extracting(Class::getSimpleName)
+        .containsExactlyInAnyOrder(released.strip().split("\\s+", -1));
+    assertThat(Kind.DESTROYED.event(NAME, 1).type()).isEqualTo("DESTROYED");
+    assertThat(new KeyEvent.ImageDeleted(NAME, NOON, 1, "").type()).isEqualTo("IMAGE_DELETED");
+  }
+
   @ParameterizedTest(name = "{0} key, {1} gives {2}")
   @MethodSource("keys")
   void givenKey_whenEvent_thenAsInTheTable(String row, String column, String cell) {
