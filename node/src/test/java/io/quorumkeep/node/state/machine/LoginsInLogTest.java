@@ -129,6 +129,22 @@ class LoginsInLogTest {
   }
 
   @Test
+  void givenTokensOfTwoPrincipals_whenTheCertificatesOfOneAreRevoked_thenOnlyItsRowsGo() {
+    begin(Feature.highestLevel());
+    logIn(Requests.APP, 60, 2);
+    String others = logIn(Requests.ADMIN, 60, 1).get(0);
+    Message revocation =
+        TextRequests.parse(
+            "RevokeCertificate issued_before {seconds: 1} principal: '" + Requests.APP.uri() + "'");
+
+    CommandOutcome outcome =
+        replica.one(requests.of(Requests.ADMIN, ApiRequests.logged(revocation, Settled.NOTHING)));
+
+    assertThat(outcome.rejection()).isNull();
+    assertThat(tokens()).containsExactly(others);
+  }
+
+  @Test
   @Tag("slow")
   void givenAsManyCredentialsAsMayBe_whenOneMoreIsAskedFor_thenRefusedAlsoAfterAStart() {
     begin(Feature.highestLevel());
