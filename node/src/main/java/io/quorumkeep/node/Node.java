@@ -195,7 +195,11 @@ public final class Node implements AutoCloseable {
     watch(config);
     StartupGate startupGate =
         new StartupGate(
-            this::openClientPlane, replica.raft().log(), replica.commands(), openingThread);
+            this::openClientPlane,
+            replica.raft().log(),
+            replica.commands(),
+            openingThread,
+            context.halt());
     reportHealth(config, auditMetrics, rejoin, startupGate);
     startupGate.start();
     rejoin.start(config.node(), replica.faults(), replica.materials()::isSealed, openingThread);

@@ -4,6 +4,7 @@ package io.quorumkeep.node.cluster.formation;
 import io.quorumkeep.node.runtime.time.PollingLoop;
 import io.quorumkeep.node.runtime.time.Scheduler;
 import io.quorumkeep.node.state.commit.InternalCommands;
+import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.ReplicatedLog;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,6 +16,9 @@ import org.slf4j.LoggerFactory;
  * before that, and go to another node at once, instead of waiting here.
  *
  * <p>While nobody leads, it opens all the same: people must be able to enter shares then.
+ *
+ * <p>If a port cannot be opened, the node halts. It would otherwise never become ready, and still
+ * pass its liveness probe.
  */
 public final class StartupGate {
   private static final Logger LOG = LoggerFactory.getLogger(StartupGate.class);
@@ -25,17 +29,23 @@ public final class StartupGate {
   private final ReplicatedLog log;
   private final InternalCommands commands;
   private final Scheduler scheduler;
+  private final HaltPolicy halt;
   private final PollingLoop leaders;
   private final PollingLoop barriers;
   private int pollsWithoutLeader;
   private volatile boolean open;
 
   public StartupGate(
-      Runnable openPlane, ReplicatedLog log, InternalCommands commands, Scheduler scheduler) {
+      Runnable openPlane,
+      ReplicatedLog log,
+      InternalCommands commands,
+      Scheduler scheduler,
+      HaltPolicy halt) {
     this.openPlane = openPlane;
     this.log = log;
     this.commands = commands;
     this.scheduler = scheduler;
+    this.halt = halt;
     this.leaders = new PollingLoop(scheduler, POLL_INTERVAL);
     this.barriers = new PollingLoop(scheduler, POLL_INTERVAL);
   }
@@ -67,11 +77,16 @@ public final class StartupGate {
   }
 
   private void open() {
-    if (!open) {
-      leaders.stop();
-      barriers.stop();
+    if (leaders.isStopped()) {
+      return;
+    }
+    leaders.stop();
+    barriers.stop();
+    try {
       openPlane.run();
       open = true;
+    } catch (RuntimeException | Error e) {
+      halt.halt("opening the ports for clients", e);
     }
   }
 }

@@ -6,11 +6,14 @@ import io.quorumkeep.node.cluster.kubernetes.KubernetesApi;
 import io.quorumkeep.node.runtime.config.ConfigException;
 import io.quorumkeep.node.runtime.config.ConfigReader;
 import io.quorumkeep.node.runtime.config.NodeConfig;
+import io.quorumkeep.node.server.doctor.Doctor;
+import io.quorumkeep.node.server.doctor.Finding;
 import io.quorumkeep.node.server.setup.DataDirectoryId;
 import io.quorumkeep.node.server.setup.SystemdNotifier;
 import io.quorumkeep.raft.HaltPolicy;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,10 +29,10 @@ import picocli.CommandLine.Spec;
         "Runs a node until it receives SIGTERM. Health endpoints are on the operations port.",
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
-      "0:stopped on request",
       "1:the configuration or something it refers to is invalid; nothing was started",
-      "70:the node halted because it could no longer be a consistent replica",
-      "78:under systemd, in place of 1 if a restart cannot help"
+      "70:the node halted, for example because it could no longer be a consistent replica",
+      "78:under systemd, in place of 1 if a restart cannot help",
+      "143:stopped by SIGTERM"
     })
 public final class ServerCommand implements Callable<Integer> {
   private static final int WRONG = 1;
@@ -71,6 +74,14 @@ public final class ServerCommand implements Callable<Integer> {
     if (retired.isPresent()) {
       spec.commandLine().getErr().println("cannot start: " + retired.get());
       return permanent;
+    }
+    // The node binds most ports only after it has joined its cluster, so look at them first.
+    List<Finding> ports = Doctor.portProblems(read);
+    for (Finding port : ports) {
+      spec.commandLine().getErr().println("cannot start: " + port.sentence());
+    }
+    if (!ports.isEmpty()) {
+      return WRONG;
     }
     if (read.bootstrap().joinOnly()) {
       state = isStopping -> SystemdNotifier.State.waiting("no configured member responds");

@@ -44,6 +44,12 @@ public final class Doctor {
     return findings.stream().noneMatch(Finding::isBroken);
   }
 
+  /** Why a node could not have its ports if it were started now; empty if it could. */
+  public static List<Finding> portProblems(NodeConfig config) {
+    return new PortCheck(config, /* running= */ false)
+        .findings().stream().filter(Finding::isBroken).toList();
+  }
+
   /** A running node knows whether it has peers, and says this among its readiness checks. */
   private static List<Finding> seeds(NodeConfig config) {
     return config.formsAlone()

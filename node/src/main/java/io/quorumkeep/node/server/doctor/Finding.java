@@ -43,12 +43,15 @@ public record Finding(Level level, String subject, String text, String repair) {
 
   /** As one line. */
   public String line() {
-    return String.format(
-        Locale.ROOT,
-        "%-7s %-18s %s%s",
-        level.word,
-        subject,
-        text,
-        repair.isEmpty() ? "" : ". Repair: " + repair);
+    return String.format(Locale.ROOT, "%-7s %-18s %s", level.word, subject, withRepair());
+  }
+
+  /** As one line without the level, for a message that has no columns. */
+  public String sentence() {
+    return subject + ": " + withRepair();
+  }
+
+  private String withRepair() {
+    return text + (repair.isEmpty() ? "" : ". Repair: " + repair);
   }
 }
