@@ -46,6 +46,8 @@ class DiagnosisIT {
           .doesNotContain("BROKEN");
       assertThat(well.exitCode()).isZero();
 
+      assertAnotherNodeIsNotTakenForIt(config);
+
       Path bundle = directory.resolve("debug.zip");
       CommandRun.ofServer(
           "debug", "bundle", "--config", config.toString(), "--out", bundle.toString());
@@ -74,6 +76,18 @@ class DiagnosisIT {
           .containsPattern("notice +node-2 +no response from");
       assertThat(stopped.exitCode()).isZero();
     }
+  }
+
+  /** The configuration of a node that is not running, with the ports of one that is. */
+  private static void assertAnotherNodeIsNotTakenForIt(Path config) throws IOException {
+    Path other =
+        Files.writeString(
+            config.resolveSibling("other.yaml"),
+            Files.readString(config).replace("dataDirectory: data", "dataDirectory: other"));
+
+    assertThat(CommandRun.ofServer("doctor", "--config", other.toString()).output())
+        .containsPattern("notice +node +it is not running")
+        .containsPattern("BROKEN +operations port +cannot listen");
   }
 
   private static void survivorKnowsSinceWhenTheOthersAreMissing(

@@ -3,12 +3,12 @@ package io.quorumkeep.node.server.command;
 
 import io.quorumkeep.node.NodeSupervisor;
 import io.quorumkeep.node.cluster.kubernetes.KubernetesApi;
+import io.quorumkeep.node.cluster.membership.DataDirectoryId;
 import io.quorumkeep.node.runtime.config.ConfigException;
 import io.quorumkeep.node.runtime.config.ConfigReader;
 import io.quorumkeep.node.runtime.config.NodeConfig;
 import io.quorumkeep.node.server.doctor.Doctor;
 import io.quorumkeep.node.server.doctor.Finding;
-import io.quorumkeep.node.server.setup.DataDirectoryId;
 import io.quorumkeep.node.server.setup.SystemdNotifier;
 import io.quorumkeep.raft.HaltPolicy;
 import java.nio.file.FileSystemException;

@@ -20,7 +20,7 @@ public final class Doctor {
    */
   public static boolean examine(
       NodeConfig config, List<AuditTarget> auditTargets, String version, Consumer<Finding> report) {
-    RunningNodeCheck node = RunningNodeCheck.at(config.operations().listen());
+    RunningNodeCheck node = RunningNodeCheck.of(config);
     List<Check> all =
         List.of(
             () -> node.findings(version),

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.server.doctor;
 
-import io.quorumkeep.node.runtime.config.HostAndPort;
+import io.quorumkeep.node.cluster.membership.DataDirectoryId;
+import io.quorumkeep.node.runtime.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,13 +21,19 @@ import java.util.stream.Collectors;
 record RunningNodeCheck(String metrics, String readiness) {
   private static final Pattern VERSION =
       Pattern.compile("(?m)^quorumkeep_build_info\\{.*version=\"([^\"]*)\"");
+  private static final Pattern DISK =
+      Pattern.compile("(?m)^quorumkeep_disk_info\\{disk=\"([^\"]*)\"");
   private static final Pattern LEVEL =
       Pattern.compile("(?m)^quorumkeep_member_feature_level\\{member=\"([^\"]*)\"} ([0-9.]+)$");
 
-  static RunningNodeCheck at(HostAndPort operations) {
-    OperationsEndpointClient page = new OperationsEndpointClient(operations);
+  /** Another node of this host may have the port. A node of 0.4 does not say which one it is. */
+  static RunningNodeCheck of(NodeConfig config) {
+    OperationsEndpointClient page = new OperationsEndpointClient(config.operations().listen());
     String metrics = page.read("/metrics");
-    return VERSION.matcher(metrics).find()
+    Matcher disk = DISK.matcher(metrics);
+    boolean isAnother =
+        disk.find() && DataDirectoryId.isOtherThan(config.dataDirectory(), disk.group(1));
+    return VERSION.matcher(metrics).find() && !isAnother
         ? new RunningNodeCheck(metrics, page.read("/readyz?verbose"))
         : new RunningNodeCheck("", "");
   }

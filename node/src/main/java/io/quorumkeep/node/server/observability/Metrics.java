@@ -407,6 +407,14 @@ public final class Metrics implements AutoCloseable {
     gauge("quorumkeep.disk.size.bytes", "The size of the disk", data::getTotalSpace);
   }
 
+  /** Says which data directory the node runs on. To be called once. */
+  public void watchDiskName(String name) {
+    Gauge.builder("quorumkeep.disk.info", () -> 1)
+        .description("Always 1; the label identifies the data directory")
+        .tag("disk", name)
+        .register(registry);
+  }
+
   /** When the watched certificates expire, by their use. */
   public SortedMap<String, Instant> certificateExpiries() {
     SortedMap<String, Instant> expiries = new TreeMap<>();

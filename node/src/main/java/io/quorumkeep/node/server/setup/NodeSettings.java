@@ -6,6 +6,7 @@ import io.quorumkeep.common.Fsync;
 import io.quorumkeep.node.audit.witness.HttpWitnessClient;
 import io.quorumkeep.node.audit.witness.WitnessClient;
 import io.quorumkeep.node.cluster.formation.ClusterBootstrap;
+import io.quorumkeep.node.cluster.membership.DataDirectoryId;
 import io.quorumkeep.node.domain.Principal;
 import io.quorumkeep.node.domain.member.Contact;
 import io.quorumkeep.node.domain.policy.Network;

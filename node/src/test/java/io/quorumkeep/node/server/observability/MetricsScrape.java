@@ -82,6 +82,7 @@ record MetricsScrape(Map<String, Family> families) {
     metrics.watchRecipients(List.of(CERTIFICATE));
     metrics.watchHandshakes("client", new HandshakeCounts());
     metrics.watchDisk(Path.of("."));
+    metrics.watchDiskName("0123456789abcdef".repeat(2));
     return metrics;
   }
 

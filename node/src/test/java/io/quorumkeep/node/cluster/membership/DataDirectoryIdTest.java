@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.node.server.setup;
+package io.quorumkeep.node.cluster.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,6 +24,26 @@ class DataDirectoryIdTest {
     assertThat(name).hasSize(32).isEqualTo(read().toString());
     assertThat(read().retire()).hasMessageContaining("has left");
     assertThatThrownBy(this::read).isInstanceOf(StartRefusedException.class);
+  }
+
+  @Test
+  void givenFileCannotBeWritten_whenTheNodeLeaves_thenItStillGetsAReasonToStop()
+      throws IOException {
+    DataDirectoryId id = read();
+    Path file = directory.resolve("disk-name");
+    Files.delete(file);
+    Files.createDirectories(file.resolve("obstacle"));
+
+    assertThat(id.retire()).hasMessageContainingAll("cannot write " + file, "has left");
+  }
+
+  @Test
+  void givenAName_whenComparedWithADirectory_thenOnlyItsOwnMatches() {
+    String name = read().toString();
+
+    assertThat(DataDirectoryId.isOtherThan(directory, name)).isFalse();
+    assertThat(DataDirectoryId.isOtherThan(directory, "0".repeat(32))).isTrue();
+    assertThat(DataDirectoryId.isOtherThan(directory.resolve("missing"), name)).isTrue();
   }
 
   private DataDirectoryId read() {

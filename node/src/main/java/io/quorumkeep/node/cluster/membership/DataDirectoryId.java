@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.quorumkeep.node.server.setup;
+package io.quorumkeep.node.cluster.membership;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  * is lost, empty or garbled, a new name is drawn, which does no harm.
  */
 public final class DataDirectoryId {
+  private static final String FILE = "disk-name";
   private static final String LEFT = "left the cluster";
   private static final int RANDOM_BYTES = 16;
   private static final Pattern NAME = Pattern.compile("[0-9a-f]{32}");
@@ -40,7 +41,7 @@ public final class DataDirectoryId {
    * @throws StartRefusedException if it is that of a member that has left
    */
   public static DataDirectoryId of(Path directory, EntropySource entropy) {
-    Path file = directory.resolve("disk-name");
+    Path file = directory.resolve(FILE);
     try {
       String text = Files.notExists(file) ? "" : Files.readString(file, ISO_8859_1).strip();
       if (hasLeft(text)) {
@@ -58,13 +59,23 @@ public final class DataDirectoryId {
 
   /** Why no node can ever start on this directory; empty if one can. */
   public static Optional<String> whyRetired(Path directory) {
-    Path file = directory.resolve("disk-name");
+    Path file = directory.resolve(FILE);
     try {
       return Files.isReadable(file) && hasLeft(Files.readString(file, ISO_8859_1).strip())
           ? Optional.of(String.valueOf(left(directory).getMessage()))
           : Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + file, e);
+    }
+  }
+
+  /** Whether this directory is known not to have this name. False if that cannot be read. */
+  public static boolean isOtherThan(Path directory, String name) {
+    Path file = directory.resolve(FILE);
+    try {
+      return !Files.readString(file, ISO_8859_1).strip().equals(name);
+    } catch (IOException e) {
+      return Files.notExists(file);
     }
   }
 
@@ -76,14 +87,15 @@ public final class DataDirectoryId {
   /**
    * Remembers that the node has left the cluster, so that it does not start again.
    *
-   * @return why it must stop
+   * @return why it must stop, also if that cannot be remembered
    */
   public StartRefusedException retire() {
     try {
       Fsync.replace(file, LEFT.getBytes(ISO_8859_1));
       return left(directory);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file, e);
+      return new StartRefusedException(
+          "cannot write " + file + " (" + e + "), but " + left(directory).getMessage(), e);
     }
   }
 
