@@ -86,11 +86,7 @@ public final class StartBench implements Callable<Integer> {
 
   private List<List<Round>> takeTurns(List<Path> debs, Path directory)
       throws IOException, InterruptedException {
-    int port =
-        Ports.free(10).stream()
-            .filter(first -> Ports.isFree(first + 1) && Ports.isFree(first + 2))
-            .findFirst()
-            .orElseThrow();
+    int port = Ports.consecutive(3);
     List<UnpackedPackage> packages = new ArrayList<>();
     List<List<Round>> results = new ArrayList<>();
     for (Path file : debs) {

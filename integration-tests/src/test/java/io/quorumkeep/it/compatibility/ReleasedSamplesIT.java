@@ -36,20 +36,22 @@ import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Everything that a released build wrote, in the hands of this one. Only the certificates of the
- * nodes are new, because the old ones may have ended. Tokens, credentials and audit records end
- * too, so the nodes' clocks are set to when the samples were made. The restored cluster runs at
- * today's time.
+ * Everything that a released build wrote, in the hands of this one. Only the ports and certificates
+ * of the nodes are new, because the old ones may be taken or have ended. Tokens, credentials and
+ * audit records end too, so the nodes' clocks are set to when the samples were made. The restored
+ * cluster runs at today's time.
  *
  * <p>The nodes of the newest release are processes. All other nodes and all commands run in this
  * JVM, so a further release starts no further one.
@@ -57,6 +59,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedSamplesIT {
   private static final Duration VALIDITY = Duration.ofDays(30);
   private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
+  private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:)\\d+");
   private static final String STATE = "state.txt";
   private static final String USES = "uses.txt";
 
@@ -75,7 +78,7 @@ class ReleasedSamplesIT {
         Duration.between(
             Instant.now(), Files.getLastModifiedTime(samples.resolve("node-3")).toInstant());
     certify(samples.resolve("pki"), ahead);
-    moveKmipPlanes(samples);
+    moveNodes(samples);
     // Without the unseal key, the nodes would take its right to open the secrets away.
     ClusterOptions options =
         ClusterOptions.threeNodes()
@@ -90,7 +93,6 @@ class ReleasedSamplesIT {
       }
       LocalCluster cluster =
           resources.add(LocalCluster.openOrCreate(samples, FakeWallClocks.under(options)));
-      await().atMost(ChaosInvariants.TIMEOUT).until(() -> ports(cluster).allMatch(Ports::isFree));
       if (state.equals(ReleasedState.newest())) {
         cluster.nodes().forEach(node -> FakeWallClocks.set(node, ahead));
         assertUpgradeLosesNothing(samples, cluster, ahead);
@@ -222,26 +224,17 @@ class ReleasedSamplesIT {
             + (Files.exists(released) ? Files.readString(released) : ""));
   }
 
-  /** A development cluster on this machine may have KMIP's usual port. */
-  private static void moveKmipPlanes(Path samples) throws IOException {
+  /** Another test may have the ports that the samples were made with, so all nodes get new ones. */
+  private static void moveNodes(Path samples) throws IOException {
+    Map<String, String> moved = new HashMap<>();
     for (String node : NODES) {
       Path config = samples.resolve(node).resolve("node.yaml");
-      String address = "\"127.0.0.1:" + Ports.free(1).get(0) + "\"";
+      Matcher ports = PORT.matcher(Files.readString(config));
       Files.writeString(
-          config, Files.readString(config).replaceFirst("(?<=kmip: \\{listen: )\".+?\"", address));
+          config,
+          ports.replaceAll(
+              port -> moved.computeIfAbsent(port.group(), old -> "" + Ports.free(1).get(0))));
     }
-  }
-
-  /** The nodes know each other by their addresses, so they need those that they had. */
-  private static IntStream ports(LocalCluster cluster) {
-    return cluster.nodes().stream()
-        .map(node -> ConfigReader.read(node.config(), Map.of()))
-        .flatMapToInt(
-            config ->
-                IntStream.of(
-                    config.client().listen().port(),
-                    config.peer().listen().port(),
-                    config.operations().listen().port()));
   }
 
   /** Early releases had no key traits. */

@@ -277,6 +277,6 @@ final class TestHosts implements AutoCloseable {
 
   /** The peer port is the one after the client port. */
   private static int twoFreePorts() {
-    return Ports.free(10).stream().filter(port -> Ports.isFree(port + 1)).findFirst().orElseThrow();
+    return Ports.consecutive(2);
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +31,7 @@ public final class Ports {
 
   /** Returns so many different ports that nothing listens on. */
   public static List<Integer> free(int count) {
-    return Stream.generate(Ports::claim).limit(count).toList();
+    return Stream.generate(() -> consecutive(1)).limit(count).toList();
   }
 
   /** Whether nothing listens on the port now. */
@@ -42,14 +43,17 @@ public final class Ports {
     }
   }
 
-  private static int claim() {
+  /** Returns the first of so many consecutive ports that nothing listens on. */
+  public static int consecutive(int count) {
     IOException failures = new IOException(ATTEMPTS + " ports were tried");
     for (int i = 0; i < ATTEMPTS; i++) {
-      int port = ThreadLocalRandom.current().nextInt(FIRST, END);
+      int first = ThreadLocalRandom.current().nextInt(FIRST, END);
       try {
-        CLAIMS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
-        if (isFree(port)) {
-          return port;
+        for (int port = first; port < first + count; port++) {
+          CLAIMS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+        }
+        if (IntStream.range(first, first + count).allMatch(Ports::isFree)) {
+          return first;
         }
       } catch (IOException taken) {
         failures.addSuppressed(taken);
