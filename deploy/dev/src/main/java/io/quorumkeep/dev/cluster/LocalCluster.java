@@ -245,7 +245,9 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   private static String complaint(NodeProcess node) {
-    return node.name() + " does not serve:\n" + node.readiness() + node.lastOutput();
+    Stream<String> problems = node.readiness().lines().filter(line -> !line.startsWith("[+]"));
+    return Stream.concat(problems, Stream.of(node.lastOutput()))
+        .collect(Collectors.joining("\n", node.name() + " does not serve:\n", ""));
   }
 
   /** The addresses of all nodes, for a client. */
