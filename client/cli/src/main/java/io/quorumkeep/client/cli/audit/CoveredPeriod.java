@@ -95,6 +95,10 @@ public final class CoveredPeriod implements ScanProgress {
     return gaps.isEmpty() || !needsAll ? ExitCode.OK : ExitCode.INCOMPLETE;
   }
 
+  public boolean hasGaps() {
+    return !gaps().isEmpty();
+  }
+
   private List<String> gaps() {
     return all.getGapsCount() > 0 || deleted.isEmpty() ? all.getGapsList() : List.of(deleted);
   }

@@ -33,6 +33,7 @@ import java.util.TreeMap;
 /** {@code migrate status}: counts from the audit trail who still reads Vault's ciphertexts. */
 final class OldCiphertextReads {
   private static final int MAX_ROWS = 100_000;
+  private static final int MAX_ATTEMPTS = 3;
   private static final Set<String> READS = Set.of("DECRYPT", "RE_ENCRYPT", "UNWRAP_KEY");
 
   private record Reader(String key, String principal) {}
@@ -49,9 +50,17 @@ final class OldCiphertextReads {
   private final Map<Reader, Reads> rows =
       new TreeMap<>(Comparator.comparing(Reader::key).thenComparing(Reader::principal));
 
+  private final CommandContext invocation;
+  private final ListAuditRecordsRequest wanted;
+  private final AuditTrailReader trail;
   private long lastSummed;
+  private boolean hasSummedReads;
 
-  private OldCiphertextReads() {}
+  private OldCiphertextReads(CommandContext invocation, ListAuditRecordsRequest wanted) {
+    this.invocation = invocation;
+    this.wanted = wanted;
+    this.trail = new AuditTrailReader(invocation, wanted);
+  }
 
   static ExitCode run(CommandContext invocation) {
     ListAuditRecordsRequest.Builder wanted =
@@ -60,20 +69,33 @@ final class OldCiphertextReads {
             .addDecisions(Decision.DECISION_ALLOWED);
     AuditTailCommand.setPeriod(
         wanted, invocation.text("--since").map(PointInTimeParser::time), Optional.empty());
-    OldCiphertextReads reads = new OldCiphertextReads();
-    AuditTrailReader trail = new AuditTrailReader(invocation, wanted.build());
-    reads.addDeleted(invocation, wanted.build(), trail.covered());
+    for (int attempt = 1; ; attempt++) {
+      OldCiphertextReads reads = new OldCiphertextReads(invocation, wanted.build());
+      if (reads.count() || attempt == MAX_ATTEMPTS) {
+        reads.print();
+        return reads.trail.covered().report(Claim.ofList(reads.rows.size()));
+      }
+      invocation.message("retention has deleted records meanwhile, so the count starts again");
+    }
+  }
+
+  /** Returns false if retention has deleted records that were not read yet. Sums have those now. */
+  private boolean count() {
+    AuditRecord oldest = oldestRecord();
+    CoveredPeriod covered = trail.covered();
+    addDeleted(oldest, covered);
+    boolean hadGaps = covered.hasGaps();
     trail.read(
-        reads.lastSummed == 0 ? 0 : reads.lastSummed + 1,
-        page -> page.forEach(record -> reads.add(record, 1)));
-    reads.print(invocation);
-    return trail.covered().report(Claim.ofList(reads.rows.size()));
+        lastSummed == 0 ? 0 : lastSummed + 1, page -> page.forEach(record -> add(record, 1)));
+    return hadGaps || !covered.hasGaps() || oldestRecord().getSequence() == oldest.getSequence();
+  }
+
+  private AuditRecord oldestRecord() {
+    return AuditCommands.page(invocation, 0, 1).getRecords(0);
   }
 
   /** Only records know the size of a batch, so sums stand in only for days that lack records. */
-  private void addDeleted(
-      CommandContext invocation, ListAuditRecordsRequest wanted, CoveredPeriod covered) {
-    AuditRecord oldest = AuditCommands.page(invocation, 0, 1).getRecords(0);
+  private void addDeleted(AuditRecord oldest, CoveredPeriod covered) {
     Instant heldSince = Times.instant(oldest.getTime());
     if (oldest.getSequence() <= 1 || heldSince.isBefore(Times.instant(wanted.getStartTime()))) {
       return;
@@ -93,12 +115,7 @@ final class OldCiphertextReads {
             request.build(),
             (sequence, end) -> lastSummed = sequence,
             sum -> add(sum, wanted.getResource(), covered)));
-    if (!rows.isEmpty()) {
-      invocation.message(
-          "up to record "
-              + lastSummed
-              + ", the counts are from daily sums, where a batch is one read");
-    }
+    hasSummedReads = !rows.isEmpty();
   }
 
   private void add(RequestSum sum, String namespace, CoveredPeriod covered) {
@@ -142,7 +159,13 @@ final class OldCiphertextReads {
         .findFirst();
   }
 
-  private void print(CommandContext invocation) {
+  private void print() {
+    if (hasSummedReads) {
+      invocation.message(
+          "up to record "
+              + lastSummed
+              + ", the counts are from daily sums, where a batch is one read");
+    }
     if (rows.isEmpty()) {
       invocation.message(
           "the retained audit records of this period show no read of a ciphertext in Vault's"

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.util.Timestamps;
 import io.grpc.Status.Code;
 import io.quorumkeep.audit.MigrationChecks;
 import io.quorumkeep.client.cli.CliRun;
@@ -16,12 +17,17 @@ import io.quorumkeep.v1.AuditDetail;
 import io.quorumkeep.v1.AuditRecord;
 import io.quorumkeep.v1.ChangeValidation;
 import io.quorumkeep.v1.Decision;
+import io.quorumkeep.v1.ListAuditRecordsRequest;
 import io.quorumkeep.v1.ListAuditRecordsResponse;
+import io.quorumkeep.v1.ListAuditSumsRequest;
 import io.quorumkeep.v1.ListAuditSumsResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -372,6 +378,50 @@ class MigrateCommandTest {
     assertThat(cli.run("migrate", "status", "transit")).isEqualTo(10);
     assertThat(cli.err()).contains("INCOMPLETE", "shop");
     assertThat(cli.run("migrate", "status", "other")).isZero();
+  }
+
+  /** Each of 20 records is a read. Retention deletes three more after each query of the sums. */
+  @ParameterizedTest
+  @CsvSource({"1, 20, false", "2, 20, false", "3, 17, true"})
+  void givenRetentionBetweenSumsAndRecords_whenAskedForStatus_thenItCountsAgainOrWarns(
+      int deletions, int reads, boolean isIncomplete) {
+    AuditRecord read =
+        AuditRecord.newBuilder()
+            .setResource(KEY)
+            .setOperation("DECRYPT")
+            .setDecision(Decision.DECISION_ALLOWED)
+            .setTime(Timestamps.fromSeconds(100))
+            .addDetails(detail("ciphertext_format", "vault"))
+            .build();
+    AtomicLong oldest = new AtomicLong(5);
+    cluster.onAll(
+        "ListAuditSums",
+        request -> {
+          long summed = oldest.get() - 1;
+          if (((ListAuditSumsRequest) request).getEndTime().getSeconds() == 100) {
+            oldest.set(Math.min(oldest.get() + 3, 5 + 3L * deletions));
+          }
+          var sums = ListAuditSumsResponse.newBuilder().setToSequence(summed);
+          sums.addSumsBuilder().setFirst(read).setCount(summed);
+          return Optional.of(sums.build());
+        });
+    cluster.onAll(
+        "ListAuditRecords",
+        request -> {
+          long from = ((ListAuditRecordsRequest) request).getFromSequence();
+          var page = ListAuditRecordsResponse.newBuilder().setNextSequence(21).setLastSequence(20);
+          LongStream.rangeClosed(Math.max(from, oldest.get()), 20)
+              .forEach(sequence -> page.addRecords(read.toBuilder().setSequence(sequence)));
+          if (from < oldest.get()) {
+            page.setHeldSinceTime(read.getTime());
+          }
+          return Optional.of(page.build());
+        });
+
+    assertThat(cli.run("migrate", "status", "transit", "-o", "json")).isZero();
+
+    assertThat(out()).containsOnlyOnce("\"decrypted\":").contains("\"decrypted\":" + reads + ",");
+    assertThat(cli.err().contains("INCOMPLETE")).isEqualTo(isIncomplete);
   }
 
   private static AuditDetail detail(String name, String value) {
