@@ -43,7 +43,7 @@ public final class DataDirectoryId {
   public static DataDirectoryId of(Path directory, EntropySource entropy) {
     Path file = directory.resolve(FILE);
     try {
-      String text = Files.notExists(file) ? "" : Files.readString(file, ISO_8859_1).strip();
+      String text = storedIn(directory);
       if (hasLeft(text)) {
         throw left(directory);
       }
@@ -61,7 +61,7 @@ public final class DataDirectoryId {
   public static Optional<String> whyRetired(Path directory) {
     Path file = directory.resolve(FILE);
     try {
-      return Files.isReadable(file) && hasLeft(Files.readString(file, ISO_8859_1).strip())
+      return Files.isReadable(file) && hasLeft(storedIn(directory))
           ? Optional.of(String.valueOf(left(directory).getMessage()))
           : Optional.empty();
     } catch (IOException e) {
@@ -69,14 +69,10 @@ public final class DataDirectoryId {
     }
   }
 
-  /** Whether this directory is known not to have this name. False if that cannot be read. */
-  public static boolean isOtherThan(Path directory, String name) {
+  /** The name as it is stored in a directory; empty if there is none. Nothing is written. */
+  public static String storedIn(Path directory) throws IOException {
     Path file = directory.resolve(FILE);
-    try {
-      return !Files.readString(file, ISO_8859_1).strip().equals(name);
-    } catch (IOException e) {
-      return Files.notExists(file);
-    }
+    return Files.notExists(file) ? "" : Files.readString(file, ISO_8859_1).strip();
   }
 
   /** Either end is enough, so that a flipped bit does not bring a removed member back. */

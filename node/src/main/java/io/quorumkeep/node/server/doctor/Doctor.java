@@ -20,7 +20,8 @@ public final class Doctor {
    */
   public static boolean examine(
       NodeConfig config, List<AuditTarget> auditTargets, String version, Consumer<Finding> report) {
-    RunningNodeCheck node = RunningNodeCheck.of(config);
+    RunningNodeCheck node =
+        RunningNodeCheck.of(config.operations().listen(), config.dataDirectory());
     List<Check> all =
         List.of(
             () -> node.findings(version),

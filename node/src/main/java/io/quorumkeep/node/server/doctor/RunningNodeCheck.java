@@ -2,11 +2,14 @@
 package io.quorumkeep.node.server.doctor;
 
 import io.quorumkeep.node.cluster.membership.DataDirectoryId;
-import io.quorumkeep.node.runtime.config.NodeConfig;
+import io.quorumkeep.node.runtime.config.HostAndPort;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,8 +20,10 @@ import java.util.stream.Collectors;
  *
  * @param metrics empty if it does not run
  * @param readiness one line for each check
+ * @param doubt why the node that answers may be another one
  */
-record RunningNodeCheck(String metrics, String readiness) {
+record RunningNodeCheck(String metrics, String readiness, Optional<Finding> doubt) {
+  private static final RunningNodeCheck STOPPED = new RunningNodeCheck("", "", Optional.empty());
   private static final Pattern VERSION =
       Pattern.compile("(?m)^quorumkeep_build_info\\{.*version=\"([^\"]*)\"");
   private static final Pattern DISK =
@@ -26,16 +31,40 @@ record RunningNodeCheck(String metrics, String readiness) {
   private static final Pattern LEVEL =
       Pattern.compile("(?m)^quorumkeep_member_feature_level\\{member=\"([^\"]*)\"} ([0-9.]+)$");
 
-  /** Another node of this host may have the port. A node of 0.4 does not say which one it is. */
-  static RunningNodeCheck of(NodeConfig config) {
-    OperationsEndpointClient page = new OperationsEndpointClient(config.operations().listen());
+  /** Another node of this host may have the port, so the names of the directories are compared. */
+  static RunningNodeCheck of(HostAndPort operations, Path dataDirectory) {
+    OperationsEndpointClient page = new OperationsEndpointClient(operations);
     String metrics = page.read("/metrics");
+    if (!VERSION.matcher(metrics).find()) {
+      return STOPPED;
+    }
     Matcher disk = DISK.matcher(metrics);
-    boolean isAnother =
-        disk.find() && DataDirectoryId.isOtherThan(config.dataDirectory(), disk.group(1));
-    return VERSION.matcher(metrics).find() && !isAnother
-        ? new RunningNodeCheck(metrics, page.read("/readyz?verbose"))
-        : new RunningNodeCheck("", "");
+    Optional<Finding> doubt = Optional.empty();
+    try {
+      if (!disk.find()) {
+        doubt =
+            unidentified(
+                operations,
+                "it names no data directory, like any node that is healing or older than 0.5",
+                "check with 'ss -ltnp' that this node's process has the port");
+      } else if (!DataDirectoryId.storedIn(dataDirectory).equals(disk.group(1))) {
+        return STOPPED;
+      }
+    } catch (IOException e) {
+      doubt =
+          unidentified(
+              operations,
+              "the name of the data directory cannot be read (" + e + ")",
+              "run doctor as the node's user");
+    }
+    return new RunningNodeCheck(metrics, page.read("/readyz?verbose"), doubt);
+  }
+
+  private static Optional<Finding> unidentified(HostAndPort at, String reason, String repair) {
+    String text =
+        ("a node answers at " + at + ", but it is unknown whether it is this one: " + reason)
+            + ". Version and readiness are that node's, and the ports were not checked";
+    return Optional.of(Finding.notice("node", text, repair));
   }
 
   boolean isRunning() {
@@ -49,6 +78,7 @@ record RunningNodeCheck(String metrics, String readiness) {
           Finding.notice("node", "it is not running", "start it if it should be running"));
     }
     List<Finding> findings = new ArrayList<>();
+    doubt.ifPresent(findings::add);
     findings.add(
         version.group(1).equals(installed)
             ? Finding.good("node", "runs version " + installed)

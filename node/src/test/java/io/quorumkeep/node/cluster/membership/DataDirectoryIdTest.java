@@ -37,15 +37,6 @@ class DataDirectoryIdTest {
     assertThat(id.retire()).hasMessageContainingAll("cannot write " + file, "has left");
   }
 
-  @Test
-  void givenAName_whenComparedWithADirectory_thenOnlyItsOwnMatches() {
-    String name = read().toString();
-
-    assertThat(DataDirectoryId.isOtherThan(directory, name)).isFalse();
-    assertThat(DataDirectoryId.isOtherThan(directory, "0".repeat(32))).isTrue();
-    assertThat(DataDirectoryId.isOtherThan(directory.resolve("missing"), name)).isTrue();
-  }
-
   private DataDirectoryId read() {
     return DataDirectoryId.of(directory, new SystemEntropy());
   }
