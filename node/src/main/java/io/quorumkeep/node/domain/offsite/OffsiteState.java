@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param lastBackupAt when the last full backup was started
  * @param lastDrillAt when the last successful drill was recorded
  * @param forgotten archives that were declared gone, until a certificate of erasure has named them
+ * @param usedArchiveIds of archives that were forgotten, or that a drill found damaged. An archiver
+ *     of 0.3 names no base, so only the ID shows that such an archive is not new
  */
 public record OffsiteState(
     OffsitePolicy policy,
@@ -31,8 +33,10 @@ public record OffsiteState(
     @Nullable Instant lastBackupAt,
     @Nullable Instant lastDrillAt,
     List<OffsiteMark> forgotten,
-    RecoveryKeys recoveryKeys) {
-  private static final int MAX_FORGOTTEN = 64;
+    RecoveryKeys recoveryKeys,
+    List<String> usedArchiveIds) {
+  /** The bound of {@code forgotten}, and that of {@code usedArchiveIds}. */
+  public static final int MAX_FORGOTTEN = 64;
 
   public static final OffsiteState NONE =
       new OffsiteState(
@@ -43,7 +47,8 @@ public record OffsiteState(
           /* lastBackupAt= */ null,
           /* lastDrillAt= */ null,
           List.of(),
-          RecoveryKeys.NONE);
+          RecoveryKeys.NONE,
+          List.of());
 
   /** How long a change waits for its confirmation. */
   public static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -56,6 +61,7 @@ public record OffsiteState(
   public OffsiteState {
     marks = marks.stream().sorted(Comparator.comparing(OffsiteMark::copy)).toList();
     forgotten = List.copyOf(forgotten);
+    usedArchiveIds = usedArchiveIds.stream().distinct().limit(MAX_FORGOTTEN).toList();
   }
 
   public boolean hasPolicy() {
@@ -162,7 +168,8 @@ public record OffsiteState(
         lastBackupAt,
         lastDrillAt,
         forgotten,
-        recoveryKeys);
+        recoveryKeys,
+        usedArchiveIds);
   }
 
   /** Why an archive does not count, or empty if it does. */
@@ -193,7 +200,15 @@ public record OffsiteState(
   public OffsiteState withRecoveryKeys(RecoveryKeys keys) {
     OffsiteState next =
         new OffsiteState(
-            policy, marks, backlog, waiverEnd, lastBackupAt, lastDrillAt, forgotten, keys);
+            policy,
+            marks,
+            backlog,
+            waiverEnd,
+            lastBackupAt,
+            lastDrillAt,
+            forgotten,
+            keys,
+            usedArchiveIds);
     return next.withdrawing(next::hasProblem);
   }
 
@@ -252,12 +267,15 @@ public record OffsiteState(
    * Whether an archive that registers was registered before. If so, its bases must not count: what
    * checks, drills and changes of the recovery keys have revealed about them is kept only with a
    * registered name. A new archive has no base yet, because it stores none before it is registered,
-   * and it has no mark to withdraw.
+   * and it has no mark to withdraw. Once the list of used IDs is full, it may lack any archive, so
+   * none is taken for new.
    */
   public boolean isReturning(OffsiteCommand.Confirm first) {
     OffsiteMark report = first.report();
     return report.archive().baseIndex() > 0
         || first.withdraws()
+        || usedArchiveIds.contains(report.archiveId())
+        || usedArchiveIds.size() == MAX_FORGOTTEN
         || Stream.concat(marks.stream(), forgotten.stream())
             .anyMatch(mark -> mark.archiveId().equals(report.archiveId()));
   }
@@ -286,22 +304,61 @@ public record OffsiteState(
 
   private OffsiteState withForgotten(List<OffsiteMark> next) {
     return new OffsiteState(
-        policy, marks, backlog, waiverEnd, lastBackupAt, lastDrillAt, next, recoveryKeys);
+        policy,
+        marks,
+        backlog,
+        waiverEnd,
+        lastBackupAt,
+        lastDrillAt,
+        next,
+        recoveryKeys,
+        usedArchiveIds);
+  }
+
+  /** No archive with one of these IDs is taken for new from now on. */
+  public OffsiteState withUsedArchiveIds(List<String> ids) {
+    List<String> all = Stream.concat(usedArchiveIds.stream(), ids.stream()).toList();
+    return new OffsiteState(
+        policy, marks, backlog, waiverEnd, lastBackupAt, lastDrillAt, forgotten, recoveryKeys, all);
   }
 
   public OffsiteState waivedUntil(Instant end) {
     return new OffsiteState(
-        policy, marks, backlog, end, lastBackupAt, lastDrillAt, forgotten, recoveryKeys);
+        policy,
+        marks,
+        backlog,
+        end,
+        lastBackupAt,
+        lastDrillAt,
+        forgotten,
+        recoveryKeys,
+        usedArchiveIds);
   }
 
   public OffsiteState backedUp(Instant now) {
     return new OffsiteState(
-        policy, marks, backlog, waiverEnd, now, lastDrillAt, forgotten, recoveryKeys);
+        policy,
+        marks,
+        backlog,
+        waiverEnd,
+        now,
+        lastDrillAt,
+        forgotten,
+        recoveryKeys,
+        usedArchiveIds);
   }
 
   public OffsiteState drilled(Instant now) {
     return new OffsiteState(
-        policy, marks, backlog, waiverEnd, lastBackupAt, now, forgotten, recoveryKeys);
+        policy,
+        marks,
+        backlog,
+        waiverEnd,
+        lastBackupAt,
+        now,
+        forgotten,
+        recoveryKeys,
+        usedArchiveIds);
   }
 
   /** The state of a successor cluster. It keeps the policy, but no copy holds its log yet. */
@@ -314,7 +371,8 @@ public record OffsiteState(
         lastBackupAt,
         lastDrillAt,
         forgotten,
-        recoveryKeys.inherited());
+        recoveryKeys.inherited(),
+        usedArchiveIds);
   }
 
   private OffsiteState with(List<OffsiteMark> nextMarks, OffsiteBacklog nextBacklog) {
@@ -326,6 +384,7 @@ public record OffsiteState(
         lastBackupAt,
         lastDrillAt,
         forgotten,
-        recoveryKeys);
+        recoveryKeys,
+        usedArchiveIds);
   }
 }

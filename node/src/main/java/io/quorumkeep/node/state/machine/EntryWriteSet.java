@@ -79,7 +79,7 @@ final class EntryWriteSet {
     this.grants = new GrantRows(state, events);
     this.governance = new GovernanceRows(state, events, now);
     this.credentials = new CredentialRows(state, events, now);
-    this.erasure = new ErasureRows(state, events, keys, position, now);
+    this.erasure = new ErasureRows(state, events, keys, offsite, position, now);
     this.cluster = new ClusterRows(state);
     this.clusterId = state.facts().clusterId();
     this.publishedSequence = state.facts().publishedSequence();

@@ -28,16 +28,23 @@ final class ErasureRows {
   private final WorkingState state;
   private final EventRows events;
   private final KeyRows keys;
+  private final OffsiteRows offsiteRows;
   private final LogPosition position;
   private final Instant now;
   private final List<ErasureCertificate> certificates = new ArrayList<>();
   private final ErasureState erasureBefore;
 
   ErasureRows(
-      WorkingState state, EventRows events, KeyRows keys, LogPosition position, Instant now) {
+      WorkingState state,
+      EventRows events,
+      KeyRows keys,
+      OffsiteRows offsiteRows,
+      LogPosition position,
+      Instant now) {
     this.state = state;
     this.events = events;
     this.keys = keys;
+    this.offsiteRows = offsiteRows;
     this.position = position;
     this.now = now;
     this.erasureBefore = state.erasure();
@@ -70,11 +77,7 @@ final class ErasureRows {
         state.put(state.offsite().withRecoveryKeys(state.offsite().recoveryKeys().inNewEpoch()));
       } else if (event instanceof ErasureEvent.Erased erased) {
         certificates.add(erased.certificate());
-        state.put(
-            state
-                .offsite()
-                .withoutForgotten(
-                    mark -> mark.mayHoldEpochBefore(erased.certificate().epoch() + 1)));
+        offsiteRows.erased(erased.certificate().epoch());
       }
       events.add(sequence, ordinal++, event);
     }

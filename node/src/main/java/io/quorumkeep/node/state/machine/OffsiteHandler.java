@@ -135,6 +135,7 @@ record OffsiteHandler(
         sequence -> {
           OffsiteState without = state.offsite().without(known::equals);
           writes.offsite().put(guardsArchives() ? without.remembering(known) : without);
+          writes.offsite().noteUsedArchives(List.of(known.archiveId()));
           writes.erasure().archivesChanged(sequence, principal);
         });
   }

@@ -90,9 +90,24 @@ final class OffsiteRows {
         state.put(state.offsite().drilled(now));
       } else if (detail.name().equals("damaged_archive_id")) {
         state.put(state.offsite().damaged(detail.value(), index));
+        noteUsedArchives(List.of(detail.value()));
         changed();
       }
     }
+  }
+
+  /** Keeps the IDs of archives that must not be taken for new if they register later. */
+  void noteUsedArchives(List<String> ids) {
+    if (Feature.CHECKED_BASES.isEnabledAt(state.featureLevel())) {
+      state.put(state.offsite().withUsedArchiveIds(ids));
+    }
+  }
+
+  /** Drops the forgotten archives that the certificate for this epoch has named. */
+  void erased(int epoch) {
+    // An archive that was forgotten at level 16 is not on the list of used IDs yet.
+    noteUsedArchives(state.offsite().forgotten().stream().map(OffsiteMark::archiveId).toList());
+    state.put(state.offsite().withoutForgotten(mark -> mark.mayHoldEpochBefore(epoch + 1)));
   }
 
   /** A change wakes the followers, which may have to take a new base. */

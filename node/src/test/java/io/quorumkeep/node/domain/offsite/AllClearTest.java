@@ -201,6 +201,7 @@ class AllClearTest {
         null,
         null,
         List.of(),
-        RecoveryKeys.NONE);
+        RecoveryKeys.NONE,
+        List.of());
   }
 }

@@ -493,7 +493,8 @@ class ProductionCheckTest {
           NOW,
           drillAt,
           List.of(),
-          RecoveryKeys.NONE);
+          RecoveryKeys.NONE,
+          List.of());
     }
 
     @Override

@@ -189,7 +189,8 @@ class LosslessRestoreTest extends RestoreFixture {
             null,
             null,
             List.of(),
-            RecoveryKeys.NONE);
+            RecoveryKeys.NONE,
+            List.of());
     LostAuditRecords lost = nothing();
     lost.restoredFrom(
         new RestoreEvidence.Source(

@@ -70,6 +70,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -295,6 +296,73 @@ class OffsiteInLogTest extends RestoreFixture {
     assertThat(current()).isEqualTo(2);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "finalize drill forget erase",
+        "drill forget finalize erase",
+        "finalize forget erase drill",
+        "forget erase finalize drill",
+        "finalize drill forgetMany forget",
+      })
+  void givenDamagedArchive_whenItRegistersAgainWithoutABase_thenItCountsOnlyWithANewOne(
+      String steps) {
+    raiseRestoredTo(Feature.ARCHIVE_DETAILS.level());
+    for (String step : steps.split(" ", -1)) {
+      switch (step) {
+        case "finalize" -> raiseRestoredTo(Feature.CHECKED_BASES.level());
+        case "drill" -> accept(failedDrill());
+        case "forget" -> forgetMainWithApproval();
+        case "forgetMany" -> registerAndForget(OffsiteState.MAX_FORGOTTEN);
+        case "erase" -> eraseOnMembers();
+        default -> throw new IllegalArgumentException(step);
+      }
+    }
+
+    accept(confirm(1, 2));
+
+    assertThat(restored.state().offsite().confirmedSequence()).isZero();
+    assertThat(problemOfMain()).contains("upgrade the archiver");
+    accept(confirm(withNewBase(report(1, 2))));
+    assertThat(restored.state().offsite().confirmedSequence()).isPositive();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-1, true", "0, false"})
+  void givenForgottenArchives_whenANewOneRegistersWithoutABase_thenItCountsOnlyBelowTheBound(
+      int fromBound, boolean counts) {
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+    accept(failedDrill());
+    forgetMainWithApproval();
+    registerAndForget(OffsiteState.MAX_FORGOTTEN + fromBound - 1);
+
+    accept(confirm(report(1).setArchiveId("new")));
+
+    assertThat(restored.state().offsite().confirmedSequence() > 0).isEqualTo(counts);
+    accept(confirm(withNewBase(report(1).setArchiveId("new"))));
+    assertThat(restored.state().offsite().confirmedSequence()).isPositive();
+    registerAndForget(2);
+    assertThat(restored.state().offsite().usedArchiveIds()).hasSize(OffsiteState.MAX_FORGOTTEN);
+  }
+
+  private void registerAndForget(int count) {
+    for (int i = 0; i < count; i++) {
+      String id = "other-" + restored.machine().facts().appliedIndex();
+      accept(confirm(report(1).setArchive("other").setArchiveId(id)));
+      accept(request(ForgetBackupArchiveRequest.newBuilder().setArchive("other").build()));
+    }
+  }
+
+  private void forgetMainWithApproval() {
+    ScriptedCommands commands = new ScriptedCommands();
+    Stream.of(
+            "admin CreateProposal proposal_id: 'f' action {operation:"
+                + " GUARDED_OPERATION_FORGET_BACKUP_ARCHIVE resource: 'offsite/archives/main'}",
+            "app ApproveProposal name: 'proposals/f'",
+            "admin ForgetBackupArchive archive: 'main' proposal: 'proposals/f'")
+        .forEach(line -> accept(commands.parse(line, 1)));
+  }
+
   @Test
   void givenRegisteredArchive_whenArchivesRegisterWithoutABase_thenOnlyTheKnownOneNeedsANewBase() {
     raiseRestoredTo(Feature.CHECKED_BASES.level());
@@ -423,16 +491,10 @@ class OffsiteInLogTest extends RestoreFixture {
   void givenArchiveInThePolicy_whenForgotten_thenItNeedsApprovalAndTheCertificateNamesIt() {
     raiseRestoredTo(Feature.GUARDED_ARCHIVES.level());
     eraseOnMembers();
-    ScriptedCommands commands = new ScriptedCommands();
 
-    assertThat(refusal(commands.parse("admin ForgetBackupArchive archive: 'main'", 1)))
+    assertThat(refusal(request(ForgetBackupArchiveRequest.newBuilder().setArchive("main").build())))
         .isEqualTo(APPROVAL_REQUIRED);
-    Stream.of(
-            "admin CreateProposal proposal_id: 'f' action {operation:"
-                + " GUARDED_OPERATION_FORGET_BACKUP_ARCHIVE resource: 'offsite/archives/main'}",
-            "app ApproveProposal name: 'proposals/f'",
-            "admin ForgetBackupArchive archive: 'main' proposal: 'proposals/f'")
-        .forEach(line -> accept(commands.parse(line, 1)));
+    forgetMainWithApproval();
 
     assertThat(restored.state().certificates(0, 1).get(0).skipped())
         .containsExactly("archives/main");
