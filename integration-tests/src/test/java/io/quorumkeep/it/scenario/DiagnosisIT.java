@@ -88,6 +88,10 @@ class DiagnosisIT {
     assertThat(CommandRun.ofServer("doctor", "--config", other.toString()).output())
         .containsPattern("notice +node +it is not running")
         .containsPattern("BROKEN +operations port +cannot listen");
+    Path bundle = config.resolveSibling("other.zip");
+    CommandRun.ofServer(
+        "debug", "bundle", "--config", other.toString(), "--out", bundle.toString());
+    assertThat(unpacked(bundle).get("metrics.txt")).isEmpty();
   }
 
   private static void survivorKnowsSinceWhenTheOthersAreMissing(

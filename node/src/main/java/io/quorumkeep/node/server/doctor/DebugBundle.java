@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -52,10 +53,12 @@ public final class DebugBundle {
     parts.put("doctor.txt", findings.toString());
     parts.put("versions.txt", versions(version));
     parts.put("configuration.txt", EffectiveConfigPrinter.of(config));
-    parts.put("readiness.txt", page.read("/readyz?verbose"));
-    parts.put("state-digest.txt", page.read("/digest"));
-    parts.put("metrics.txt", page.read("/metrics"));
-    parts.put("threads.txt", page.read("/threads"));
+    // A node that fails to serve its metrics may still serve the rest, which is then needed most.
+    UnaryOperator<String> read = RunningNodeCheck.of(config).isAnother() ? path -> "" : page::read;
+    parts.put("readiness.txt", read.apply("/readyz?verbose"));
+    parts.put("state-digest.txt", read.apply("/digest"));
+    parts.put("metrics.txt", read.apply("/metrics"));
+    parts.put("threads.txt", read.apply("/threads"));
     return parts;
   }
 

@@ -40,13 +40,20 @@ record PortCheck(NodeConfig config, boolean running) implements Doctor.Check {
     return findings;
   }
 
+  static boolean isPeerPortFree(NodeConfig config) {
+    HostAndPort peer = peer(config);
+    return whyNotBound(peer.host(), peer.port()).isEmpty();
+  }
+
+  private static HostAndPort peer(NodeConfig config) {
+    return new HostAndPort(config.peer().listen().host(), config.peer().address().port());
+  }
+
   private List<Port> ports() {
-    HostAndPort peer =
-        new HostAndPort(config.peer().listen().host(), config.peer().address().port());
     String client = "client.address and client.listen";
     List<Port> ports = new ArrayList<>();
     ports.add(new Port("client port", "client", config.client().listen(), client));
-    ports.add(new Port("peer port", "peer", peer, "peer.address"));
+    ports.add(new Port("peer port", "peer", peer(config), "peer.address"));
     ports.add(new Port("operations port", "operations", config.operations().listen()));
     Optional.ofNullable(config.http().listen())
         .ifPresent(at -> ports.add(new Port("HTTP port", "http", at)));

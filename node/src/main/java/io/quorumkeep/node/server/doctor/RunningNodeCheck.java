@@ -3,6 +3,7 @@ package io.quorumkeep.node.server.doctor;
 
 import io.quorumkeep.node.cluster.membership.DataDirectoryId;
 import io.quorumkeep.node.runtime.config.HostAndPort;
+import io.quorumkeep.node.runtime.config.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,9 +23,16 @@ import java.util.stream.Collectors;
  * @param metrics empty if it does not run
  * @param readiness one line for each check
  * @param doubt why the node that answers may be another one
+ * @param isAnother whether it is known to be another one
  */
-record RunningNodeCheck(String metrics, String readiness, Optional<Finding> doubt) {
-  private static final RunningNodeCheck STOPPED = new RunningNodeCheck("", "", Optional.empty());
+record RunningNodeCheck(
+    String metrics, String readiness, Optional<Finding> doubt, boolean isAnother) {
+  private static final RunningNodeCheck STOPPED =
+      new RunningNodeCheck("", "", Optional.empty(), false);
+  private static final RunningNodeCheck ANOTHER =
+      new RunningNodeCheck("", "", Optional.empty(), true);
+  private static final String READY = "readyz check passed\n";
+  private static final String NOT_READY = "readyz check failed\n";
   private static final Pattern VERSION =
       Pattern.compile("(?m)^quorumkeep_build_info\\{.*version=\"([^\"]*)\"");
   private static final Pattern DISK =
@@ -31,40 +40,51 @@ record RunningNodeCheck(String metrics, String readiness, Optional<Finding> doub
   private static final Pattern LEVEL =
       Pattern.compile("(?m)^quorumkeep_member_feature_level\\{member=\"([^\"]*)\"} ([0-9.]+)$");
 
-  /** Another node of this host may have the port, so the names of the directories are compared. */
-  static RunningNodeCheck of(HostAndPort operations, Path dataDirectory) {
+  static RunningNodeCheck of(NodeConfig config) {
+    return of(
+        config.operations().listen(),
+        config.dataDirectory(),
+        () -> PortCheck.isPeerPortFree(config));
+  }
+
+  /**
+   * Another node of this host may have the operations port. It then names another data directory,
+   * or it is ready although the peer port of this node is free. That port is only probed once the
+   * node is ready, because a probe could take it from a node that is starting.
+   */
+  static RunningNodeCheck of(
+      HostAndPort operations, Path dataDirectory, BooleanSupplier isPeerPortFree) {
     OperationsEndpointClient page = new OperationsEndpointClient(operations);
     String metrics = page.read("/metrics");
     if (!VERSION.matcher(metrics).find()) {
       return STOPPED;
     }
-    Matcher disk = DISK.matcher(metrics);
-    Optional<Finding> doubt = Optional.empty();
-    try {
-      if (!disk.find()) {
-        doubt =
-            unidentified(
-                operations,
-                "it names no data directory, like any node that is healing or older than 0.5",
-                "check with 'ss -ltnp' that this node's process has the port");
-      } else if (!DataDirectoryId.storedIn(dataDirectory).equals(disk.group(1))) {
-        return STOPPED;
-      }
-    } catch (IOException e) {
-      doubt =
-          unidentified(
-              operations,
-              "the name of the data directory cannot be read (" + e + ")",
-              "run doctor as the node's user");
+    String readiness = page.read("/readyz?verbose");
+    if (readiness.endsWith(READY) && isPeerPortFree.getAsBoolean()) {
+      return ANOTHER;
     }
-    return new RunningNodeCheck(metrics, page.read("/readyz?verbose"), doubt);
-  }
-
-  private static Optional<Finding> unidentified(HostAndPort at, String reason, String repair) {
-    String text =
-        ("a node answers at " + at + ", but it is unknown whether it is this one: " + reason)
-            + ". Version and readiness are that node's, and the ports were not checked";
-    return Optional.of(Finding.notice("node", text, repair));
+    String unknown = "it is unknown whether the node at " + operations + " is this one, because ";
+    Matcher disk = DISK.matcher(metrics);
+    if (!disk.find()) {
+      Finding doubt =
+          Finding.notice(
+              "node",
+              unknown + "a node that is healing or older than 0.5 names no data directory",
+              "check with 'ss -ltnp' that this node's process has its ports");
+      return new RunningNodeCheck(metrics, readiness, Optional.of(doubt), false);
+    }
+    try {
+      return DataDirectoryId.storedIn(dataDirectory).equals(disk.group(1))
+          ? new RunningNodeCheck(metrics, readiness, Optional.empty(), false)
+          : ANOTHER;
+    } catch (IOException e) {
+      Finding doubt =
+          Finding.broken(
+              "node",
+              unknown + "the name of the data directory cannot be read: " + e,
+              "run doctor as the node's user, who must be able to read that file");
+      return new RunningNodeCheck(metrics, readiness, Optional.of(doubt), false);
+    }
   }
 
   boolean isRunning() {
@@ -86,6 +106,10 @@ record RunningNodeCheck(String metrics, String readiness, Optional<Finding> doub
                 "node",
                 "runs version " + version.group(1) + ", but " + installed + " is installed",
                 "restart it to finish the upgrade"));
+    if (!readiness.endsWith(READY) && !readiness.endsWith(NOT_READY)) {
+      findings.add(
+          Finding.broken("readiness", "the node does not answer /readyz", "read the node's log"));
+    }
     for (String line : readiness.lines().toList()) {
       String repair = "docs/reference/metrics.md#health says what to do";
       // A node that cannot publish stays ready, but only until its outbox is full.
