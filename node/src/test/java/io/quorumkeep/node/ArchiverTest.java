@@ -12,6 +12,7 @@ import io.quorumkeep.backup.ArchivePosition;
 import io.quorumkeep.backup.ArchiveSegment;
 import io.quorumkeep.backup.ArchiveVerifier;
 import io.quorumkeep.backup.BackupArchive;
+import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.backup.DirectoryFolder;
 import io.quorumkeep.backup.EndMarkers;
 import io.quorumkeep.node.api.ApiException;
@@ -30,6 +31,7 @@ import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.offsite.RecoveryKeys;
 import io.quorumkeep.node.keys.material.KeyMaterialService;
 import io.quorumkeep.node.keys.material.KeyUseResult;
+import io.quorumkeep.node.server.command.LocalBackupDrill;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.store.InMemoryKeyValueStore;
 import io.quorumkeep.node.state.store.StateReader;
@@ -58,6 +60,7 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -458,6 +461,53 @@ class ArchiverTest {
 
     archiver.runUntil(() -> mark().confirmedAt() == null);
     assertThat(archiver.log.toString()).contains("105 is corrupt");
+  }
+
+  /** A failure of the store withdraws no mark, so damage must never be taken for one. */
+  @ParameterizedTest
+  @ValueSource(strings = {"empty", "half", "first", "middle", "missing"})
+  @Tag("slow")
+  void givenAnyFileIsDamaged_whenDrilled_thenAllIsRestoredOrTheArchiveIsBlamed(
+      String damage, @TempDir Path scratch) throws IOException {
+    createKey();
+    archiver.runUntil(() -> EndMarkers.lastRecord(archive) == node.auditSequence());
+    long needed = EndMarkers.lastRecord(archive);
+    List<Path> files;
+    try (Stream<Path> all = Files.walk(root)) {
+      files = all.filter(file -> file.toFile().isFile() && file.toFile().length() > 0).toList();
+    }
+    int failures = 0;
+
+    for (Path file : files) {
+      byte[] whole = Files.readAllBytes(file);
+      byte[] changed = whole.clone();
+      changed[damage.equals("first") ? 0 : whole.length / 2] ^= 0x7f;
+      switch (damage) {
+        case "missing" -> Files.delete(file);
+        case "empty" -> Files.write(file, new byte[0]);
+        case "half" -> Files.write(file, Arrays.copyOf(whole, whole.length / 2));
+        default -> Files.write(file, changed);
+      }
+      try {
+        assertThat(drill(scratch)).as("%s", file).isGreaterThanOrEqualTo(needed);
+      } catch (BackupException e) {
+        assertThat(e.isOfStore()).as("%s: %s", file, e.getMessage()).isFalse();
+        failures++;
+      }
+      Files.write(file, whole);
+    }
+
+    assertThat(failures).isGreaterThan(3);
+  }
+
+  private long drill(Path scratch) throws IOException {
+    return new LocalBackupDrill()
+        .run(
+            archive.store(),
+            keys -> SingleNode.RECOVERY.open(keys).orElseThrow(),
+            scratch,
+            line -> {})
+        .auditSequence();
   }
 
   @Test

@@ -12,8 +12,16 @@ public final class BackupException extends RuntimeException {
     super(message);
   }
 
+  /** An {@link IOException} as the cause blames the store. See {@link #malformed}. */
   public BackupException(String message, Throwable cause) {
     super(message, cause);
+  }
+
+  /** The store has delivered the bytes, but a parser refuses them, perhaps with an I/O error. */
+  public static BackupException malformed(String message, Exception ofParser) {
+    BackupException damage = new BackupException(message);
+    damage.addSuppressed(ofParser);
+    return damage;
   }
 
   /** Whether the store failed, which says nothing about the backup in it. */

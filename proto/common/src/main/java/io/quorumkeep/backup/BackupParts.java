@@ -82,7 +82,7 @@ public final class BackupParts extends PieceStream {
       data.readFully(part);
       return part;
     } catch (EOFException e) {
-      throw new BackupException("the backup is truncated in part " + number, e);
+      throw BackupException.malformed("the backup is truncated in part " + number, e);
     }
   }
 

@@ -40,7 +40,7 @@ final class BinaryFormat {
     try {
       return decoder.readFrom(new DataInputStream(bytes.newInput()));
     } catch (IOException | DateTimeException | IllegalArgumentException e) {
-      throw new BackupException(subject + " is malformed, or in a newer format", e);
+      throw BackupException.malformed(subject + " is malformed, or in a newer format", e);
     }
   }
 

@@ -131,7 +131,7 @@ final class BackupRowStream {
         }
       }
     } catch (EOFException e) {
-      throw new BackupException("the backup ends in the middle of a row", e);
+      throw BackupException.malformed("the backup ends in the middle of a row", e);
     }
     if (data.read() >= 0) {
       throw new BackupException("the backup has trailing data");
