@@ -163,7 +163,16 @@ class OrdinaryDaysIT {
     try (Stream<Path> bases = Files.list(directory.resolve("live/bases"))) {
       Files.write(bases.findFirst().orElseThrow().resolve("state"), NONE);
     }
-    refuse("backup verify @live");
+    Path id = directory.resolve("live/id");
+    String registered = Files.readString(id);
+    Files.writeString(id, "garbled");
+    String drill = "backup drill @live --recovery-key " + cluster.recoveryKey();
+    for (String check : List.of(drill, "backup verify @live")) {
+      assertThat(refuse(check)).contains("still counts").doesNotContain("does not count");
+    }
+    Files.writeString(id, registered);
+    assertThat(refuse("backup verify @live")).contains("does not count");
+    assertThat(refuse(drill)).doesNotContain("still counts");
     assertThat(run("cluster status")).contains("DOES NOT COUNT");
   }
 

@@ -5,6 +5,7 @@ import io.quorumkeep.backup.BackupArchive;
 import io.quorumkeep.backup.BackupDrill;
 import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.backup.ObjectStore;
+import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
@@ -91,10 +92,12 @@ final class BackupDrillCommand {
           Feature.DRILL_DAMAGE_REPORTS.isEnabledAt(cluster.getFeatureLevel())
               && e instanceof BackupException failure
               && !failure.isOfStore();
-      record(
-          DrillOutcome.DRILL_OUTCOME_FAILED,
-          String.valueOf(e.getMessage()),
-          withdraws ? archiveId(backup) : "");
+      String findings = String.valueOf(e.getMessage());
+      if (withdraws) {
+        recordDamage(findings, new BackupArchive(backup));
+      } else {
+        record(DrillOutcome.DRILL_OUTCOME_FAILED, findings, "");
+      }
       return ExitCode.VERIFICATION_FAILED;
     }
     print(result);
@@ -117,14 +120,14 @@ final class BackupDrillCommand {
     return ExitCode.OK;
   }
 
-  /** Empty for a single backup. */
-  private String archiveId(ObjectStore backup) {
-    BackupArchive archive = new BackupArchive(backup);
+  private void recordDamage(String findings, BackupArchive archive) {
+    DamagedArchive damaged = new DamagedArchive(invocation, archive);
+    record(DrillOutcome.DRILL_OUTCOME_FAILED, findings, damaged.id());
     try {
-      return archive.exists() ? archive.id() : "";
-    } catch (IOException e) {
-      invocation.message("warning: cannot tell the cluster which archive failed: " + e);
-      return "";
+      boolean unused = damaged.warnIfStillCounted();
+    } catch (IOException | QuorumkeepException e) {
+      invocation.message(
+          "warning: it is unknown whether the cluster still counts it: " + e.getMessage());
     }
   }
 

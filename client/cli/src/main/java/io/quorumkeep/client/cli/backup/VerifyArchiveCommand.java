@@ -2,7 +2,6 @@
 package io.quorumkeep.client.cli.backup;
 
 import io.quorumkeep.backup.ArchiveCatalog;
-import io.quorumkeep.backup.ArchiveLocation;
 import io.quorumkeep.backup.ArchivePosition;
 import io.quorumkeep.backup.ArchiveVerifier;
 import io.quorumkeep.backup.BackupArchive;
@@ -12,7 +11,6 @@ import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.v1.DrillOutcome;
-import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.RecordDrillRequest;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -74,30 +72,25 @@ final class VerifyArchiveCommand {
   private static void withdrawMark(
       CommandContext invocation, BackupArchive archive, BackupException damage) {
     try {
-      ArchiveLocation here = ArchiveLocation.of(archive.store());
-      if (invocation
-              .admin()
-              .getClusterStatus(GetClusterStatusRequest.getDefaultInstance())
-              .getOffsite()
-              .getCopiesList()
-              .stream()
-              .anyMatch(copy -> here.isReportedAs(copy.getLocation()))
-          && ArchiveVerifier.isEndDamaged(archive)) {
+      DamagedArchive damaged = new DamagedArchive(invocation, archive);
+      if (damaged.isRegistered() && ArchiveVerifier.isEndDamaged(archive)) {
         invocation
             .admin()
             .recordDrill(
                 RecordDrillRequest.newBuilder()
                     .setExercise("backup verify")
                     .setOutcome(DrillOutcome.DRILL_OUTCOME_FAILED)
-                    .setDamagedArchiveId(archive.id())
+                    .setDamagedArchiveId(damaged.id())
                     .setFindings(
                         BackupDrillCommand.line(
                             String.valueOf(damage.getMessage()), BackupDrillCommand.MAX_FINDINGS))
                     .build());
-        invocation.message("The cluster does not count this archive until it has a new base.");
+        if (!damaged.warnIfStillCounted()) {
+          invocation.message("The cluster does not count this archive until it has a new base.");
+        }
       }
     } catch (QuorumkeepException | UsageException | IOException e) {
-      invocation.message("warning: no cluster was told of the failure: " + e.getMessage());
+      invocation.message("warning: the cluster may still count this archive: " + e.getMessage());
     }
   }
 }
