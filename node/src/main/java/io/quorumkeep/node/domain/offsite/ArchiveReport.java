@@ -33,6 +33,11 @@ public record ArchiveReport(
     return new ArchiveReport(location, localDisk, baseIndex, recoveryKeys, index, baseChecked);
   }
 
+  /** Only an archiver of 0.3 reports no location. */
+  boolean isFromOldArchiver() {
+    return location.isEmpty();
+  }
+
   /** Whether some bases no longer count, and the archiver does not say which one it has. */
   public boolean omitsRequiredBase() {
     return baseIndex == 0 && minBaseIndex > 0;

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param lastBackupAt when the last full backup was started
  * @param lastDrillAt when the last successful drill was recorded
  * @param forgotten archives that were declared gone, until a certificate of erasure has named them
- * @param usedArchiveIds of archives that were forgotten, or that a drill found damaged. An archiver
- *     of 0.3 names no base, so only the ID shows that such an archive is not new
  */
 public record OffsiteState(
     OffsitePolicy policy,
@@ -34,9 +32,8 @@ public record OffsiteState(
     @Nullable Instant lastDrillAt,
     List<OffsiteMark> forgotten,
     RecoveryKeys recoveryKeys,
-    List<String> usedArchiveIds) {
-  /** The bound of {@code forgotten}, and that of {@code usedArchiveIds}. */
-  public static final int MAX_FORGOTTEN = 64;
+    UsedArchives used) {
+  private static final int MAX_FORGOTTEN = 64;
 
   public static final OffsiteState NONE =
       new OffsiteState(
@@ -48,7 +45,7 @@ public record OffsiteState(
           /* lastDrillAt= */ null,
           List.of(),
           RecoveryKeys.NONE,
-          List.of());
+          UsedArchives.NONE);
 
   /** How long a change waits for its confirmation. */
   public static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -61,7 +58,6 @@ public record OffsiteState(
   public OffsiteState {
     marks = marks.stream().sorted(Comparator.comparing(OffsiteMark::copy)).toList();
     forgotten = List.copyOf(forgotten);
-    usedArchiveIds = usedArchiveIds.stream().distinct().limit(MAX_FORGOTTEN).toList();
   }
 
   public boolean hasPolicy() {
@@ -169,7 +165,7 @@ public record OffsiteState(
         lastDrillAt,
         forgotten,
         recoveryKeys,
-        usedArchiveIds);
+        used);
   }
 
   /** Why an archive does not count, or empty if it does. */
@@ -179,8 +175,7 @@ public record OffsiteState(
 
   /** The same for an operator, who also needs to know if the archiver cannot mend it. */
   public Optional<String> explain(OffsiteMark mark) {
-    // Only an archiver of 0.3 reports no location.
-    boolean isTooOld = mark.archive().location().isEmpty();
+    boolean isTooOld = mark.archive().isFromOldArchiver();
     return isTooOld && mark.sequence() == 0 && mark.archive().omitsRequiredBase()
         ? Optional.of("its archiver does not say which base it has, so upgrade the archiver")
         : problemOf(mark);
@@ -200,15 +195,7 @@ public record OffsiteState(
   public OffsiteState withRecoveryKeys(RecoveryKeys keys) {
     OffsiteState next =
         new OffsiteState(
-            policy,
-            marks,
-            backlog,
-            waiverEnd,
-            lastBackupAt,
-            lastDrillAt,
-            forgotten,
-            keys,
-            usedArchiveIds);
+            policy, marks, backlog, waiverEnd, lastBackupAt, lastDrillAt, forgotten, keys, used);
     return next.withdrawing(next::hasProblem);
   }
 
@@ -267,15 +254,13 @@ public record OffsiteState(
    * Whether an archive that registers was registered before. If so, its bases must not count: what
    * checks, drills and changes of the recovery keys have revealed about them is kept only with a
    * registered name. A new archive has no base yet, because it stores none before it is registered,
-   * and it has no mark to withdraw. Once the list of used IDs is full, it may lack any archive, so
-   * none is taken for new.
+   * and it has no mark to withdraw.
    */
   public boolean isReturning(OffsiteCommand.Confirm first) {
     OffsiteMark report = first.report();
     return report.archive().baseIndex() > 0
         || first.withdraws()
-        || usedArchiveIds.contains(report.archiveId())
-        || usedArchiveIds.size() == MAX_FORGOTTEN
+        || used.mayInclude(report)
         || Stream.concat(marks.stream(), forgotten.stream())
             .anyMatch(mark -> mark.archiveId().equals(report.archiveId()));
   }
@@ -304,64 +289,41 @@ public record OffsiteState(
 
   private OffsiteState withForgotten(List<OffsiteMark> next) {
     return new OffsiteState(
+        policy, marks, backlog, waiverEnd, lastBackupAt, lastDrillAt, next, recoveryKeys, used);
+  }
+
+  public OffsiteState withUsed(UsedArchives next) {
+    return new OffsiteState(
         policy,
         marks,
         backlog,
         waiverEnd,
         lastBackupAt,
         lastDrillAt,
-        next,
+        forgotten,
         recoveryKeys,
-        usedArchiveIds);
-  }
-
-  /** No archive with one of these IDs is taken for new from now on. */
-  public OffsiteState withUsedArchiveIds(List<String> ids) {
-    List<String> all = Stream.concat(usedArchiveIds.stream(), ids.stream()).toList();
-    return new OffsiteState(
-        policy, marks, backlog, waiverEnd, lastBackupAt, lastDrillAt, forgotten, recoveryKeys, all);
+        next);
   }
 
   public OffsiteState waivedUntil(Instant end) {
     return new OffsiteState(
-        policy,
-        marks,
-        backlog,
-        end,
-        lastBackupAt,
-        lastDrillAt,
-        forgotten,
-        recoveryKeys,
-        usedArchiveIds);
+        policy, marks, backlog, end, lastBackupAt, lastDrillAt, forgotten, recoveryKeys, used);
   }
 
   public OffsiteState backedUp(Instant now) {
     return new OffsiteState(
-        policy,
-        marks,
-        backlog,
-        waiverEnd,
-        now,
-        lastDrillAt,
-        forgotten,
-        recoveryKeys,
-        usedArchiveIds);
+        policy, marks, backlog, waiverEnd, now, lastDrillAt, forgotten, recoveryKeys, used);
   }
 
   public OffsiteState drilled(Instant now) {
     return new OffsiteState(
-        policy,
-        marks,
-        backlog,
-        waiverEnd,
-        lastBackupAt,
-        now,
-        forgotten,
-        recoveryKeys,
-        usedArchiveIds);
+        policy, marks, backlog, waiverEnd, lastBackupAt, now, forgotten, recoveryKeys, used);
   }
 
-  /** The state of a successor cluster. It keeps the policy, but no copy holds its log yet. */
+  /**
+   * The state of a successor cluster. It keeps the policy, but no archive of the former cluster can
+   * confirm its log.
+   */
   public OffsiteState inherited(long sequence) {
     return new OffsiteState(
         policy,
@@ -372,7 +334,7 @@ public record OffsiteState(
         lastDrillAt,
         forgotten,
         recoveryKeys.inherited(),
-        usedArchiveIds);
+        UsedArchives.NONE);
   }
 
   private OffsiteState with(List<OffsiteMark> nextMarks, OffsiteBacklog nextBacklog) {
@@ -385,6 +347,6 @@ public record OffsiteState(
         lastDrillAt,
         forgotten,
         recoveryKeys,
-        usedArchiveIds);
+        used);
   }
 }

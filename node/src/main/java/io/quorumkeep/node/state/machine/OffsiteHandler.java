@@ -135,7 +135,7 @@ record OffsiteHandler(
         sequence -> {
           OffsiteState without = state.offsite().without(known::equals);
           writes.offsite().put(guardsArchives() ? without.remembering(known) : without);
-          writes.offsite().noteUsedArchives(List.of(known.archiveId()));
+          writes.offsite().forgotten(List.of(known));
           writes.erasure().archivesChanged(sequence, principal);
         });
   }

@@ -13,6 +13,7 @@ import io.quorumkeep.node.domain.offsite.OffsiteMark;
 import io.quorumkeep.node.domain.offsite.OffsiteRule;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.offsite.RecoveryKeys;
+import io.quorumkeep.node.domain.offsite.UsedArchives;
 import io.quorumkeep.node.domain.offsite.WaitingVersion;
 import io.quorumkeep.node.state.codec.ClusterFacts;
 import io.quorumkeep.node.state.codec.StorageCodec;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Tracks what one log entry leaves for the off-site copies to confirm, and what it releases. */
 final class OffsiteRows {
   private static final Detail PASSED = new Detail("outcome", "PASSED");
+  private static final Detail FAILED = new Detail("outcome", "FAILED");
 
   private final WorkingState state;
   private final long index;
@@ -85,28 +87,38 @@ final class OffsiteRows {
   }
 
   private void drilled(List<Detail> details) {
-    for (Detail detail : details) {
-      if (detail.equals(PASSED)) {
-        state.put(state.offsite().drilled(now));
-      } else if (detail.name().equals("damaged_archive_id")) {
-        state.put(state.offsite().damaged(detail.value(), index));
-        noteUsedArchives(List.of(detail.value()));
-        changed();
-      }
+    if (details.contains(PASSED)) {
+      state.put(state.offsite().drilled(now));
+    }
+    List<String> damaged =
+        details.stream()
+            .filter(detail -> detail.name().equals("damaged_archive_id"))
+            .map(Detail::value)
+            .toList();
+    for (String archiveId : damaged) {
+      state.put(state.offsite().damaged(archiveId, index));
+      changed();
+    }
+    if (details.contains(FAILED)) {
+      note(state.offsite().used().withFailedDrill(damaged));
     }
   }
 
-  /** Keeps the IDs of archives that must not be taken for new if they register later. */
-  void noteUsedArchives(List<String> ids) {
+  /** These archives must not be taken for new if they register again. */
+  void forgotten(List<OffsiteMark> archives) {
+    note(state.offsite().used().withForgotten(archives));
+  }
+
+  private void note(UsedArchives next) {
     if (Feature.CHECKED_BASES.isEnabledAt(state.featureLevel())) {
-      state.put(state.offsite().withUsedArchiveIds(ids));
+      state.put(state.offsite().withUsed(next));
     }
   }
 
   /** Drops the forgotten archives that the certificate for this epoch has named. */
   void erased(int epoch) {
-    // An archive that was forgotten at level 16 is not on the list of used IDs yet.
-    noteUsedArchives(state.offsite().forgotten().stream().map(OffsiteMark::archiveId).toList());
+    // An archive that was forgotten at level 16 has not been noted as used yet.
+    forgotten(state.offsite().forgotten());
     state.put(state.offsite().withoutForgotten(mark -> mark.mayHoldEpochBefore(epoch + 1)));
   }
 

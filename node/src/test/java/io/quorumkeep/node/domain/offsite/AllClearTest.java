@@ -202,6 +202,6 @@ class AllClearTest {
         null,
         List.of(),
         RecoveryKeys.NONE,
-        List.of());
+        UsedArchives.NONE);
   }
 }

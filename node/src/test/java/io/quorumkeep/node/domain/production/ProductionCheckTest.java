@@ -18,6 +18,7 @@ import io.quorumkeep.node.domain.offsite.OffsiteMark;
 import io.quorumkeep.node.domain.offsite.OffsitePolicy;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.offsite.RecoveryKeys;
+import io.quorumkeep.node.domain.offsite.UsedArchives;
 import io.quorumkeep.node.domain.policy.BuiltInRoles;
 import io.quorumkeep.node.domain.policy.Conditions;
 import io.quorumkeep.node.domain.policy.Grant;
@@ -494,7 +495,7 @@ class ProductionCheckTest {
           drillAt,
           List.of(),
           RecoveryKeys.NONE,
-          List.of());
+          UsedArchives.NONE);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.quorumkeep.node.domain.offsite.OffsitePolicy;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
 import io.quorumkeep.node.domain.offsite.RecoveryKeys;
 import io.quorumkeep.node.domain.offsite.RestoreEvidence;
+import io.quorumkeep.node.domain.offsite.UsedArchives;
 import io.quorumkeep.node.domain.production.GapAcceptance;
 import io.quorumkeep.v1.AcceptGapRequest;
 import io.quorumkeep.v1.AcceptLossRequest;
@@ -190,7 +191,7 @@ class LosslessRestoreTest extends RestoreFixture {
             null,
             List.of(),
             RecoveryKeys.NONE,
-            List.of());
+            UsedArchives.NONE);
     LostAuditRecords lost = nothing();
     lost.restoredFrom(
         new RestoreEvidence.Source(

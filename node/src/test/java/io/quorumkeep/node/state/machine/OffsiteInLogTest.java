@@ -45,6 +45,7 @@ import io.quorumkeep.node.domain.member.MemberState;
 import io.quorumkeep.node.domain.offsite.OffsiteMark;
 import io.quorumkeep.node.domain.offsite.OffsitePolicy;
 import io.quorumkeep.node.domain.offsite.OffsiteState;
+import io.quorumkeep.node.domain.offsite.UsedArchives;
 import io.quorumkeep.node.domain.policy.ResourcePattern;
 import io.quorumkeep.node.server.setup.ReplicaSettings;
 import io.quorumkeep.node.state.codec.ClusterFacts;
@@ -77,6 +78,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The off-site rule, as every replica evaluates it. */
 class OffsiteInLogTest extends RestoreFixture {
   private static final String NEXT_SECRET = "fedcba9876543210".repeat(4);
+  private static final String FAILED_DRILL =
+      "RecordDrill exercise: 'backup drill' outcome: DRILL_OUTCOME_FAILED";
 
   @BeforeEach
   void requireArchive() {
@@ -296,53 +299,74 @@ class OffsiteInLogTest extends RestoreFixture {
     assertThat(current()).isEqualTo(2);
   }
 
+  /** The archive returns with the ID that it had, or with another one if that was lost. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "finalize drill forget erase",
-        "drill forget finalize erase",
-        "finalize forget erase drill",
-        "forget erase finalize drill",
-        "finalize drill forgetMany forget",
-      })
-  void givenDamagedArchive_whenItRegistersAgainWithoutABase_thenItCountsOnlyWithANewOne(
-      String steps) {
+  @CsvSource({
+    "finalize drill forget erase, first",
+    "finalize forget erase, first",
+    "forget finalize erase, first",
+    "forget erase finalize drill, first",
+    "finalize forgetMany forget erase, first",
+    "finalize drill forget, another",
+    "finalize drillWithoutId forget erase, another",
+    "drill finalize forget, another",
+    "drill forget finalize erase, another",
+  })
+  void givenUsedArchive_whenItRegistersAgainWithoutABase_thenItCountsOnlyWithANewOne(
+      String steps, String id) {
+    after(steps);
+
+    if (id.equals("first")) {
+      accept(confirm(report(1, 2).clearAuditSequence().clearChainHead()));
+    }
+    accept(confirm(report(1, 2).setArchiveId(id)));
+
+    assertThat(restored.state().offsite().confirmedSequence()).isZero();
+    assertThat(problemOfMain()).contains("upgrade the archiver");
+    accept(confirm(withNewBase(report(1, 2).setArchiveId(id))));
+    assertThat(restored.state().offsite().confirmedSequence()).isPositive();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "finalize forget erase, '', false",
+    "finalize drill forget erase, '', true",
+    "finalize drill forgetMany forget erase, /backups, true",
+  })
+  void givenUsedArchives_whenANewOneRegisters_thenItCountsAtOnce(
+      String steps, String location, boolean registersFirst) {
+    after(steps);
+    ConfirmOffsiteRequest.Builder fresh = report(1, 2).setArchiveId("new").setLocation(location);
+
+    if (registersFirst) {
+      accept(confirm(fresh.clone().clearAuditSequence().clearChainHead()));
+    }
+    accept(confirm(fresh));
+
+    assertThat(restored.state().offsite().confirmedSequence()).isPositive();
+    assertThat(restored.state().offsite().used().ids()).hasSizeBetween(1, UsedArchives.MAX);
+  }
+
+  @Test
+  void givenLevel16_whenAnArchiveIsDrilledAndForgotten_thenTheStateHasNothingThat04Lacks() {
+    after("drill forget erase");
+
+    assertThat(restored.state().offsite().used()).isEqualTo(UsedArchives.NONE);
+  }
+
+  private void after(String steps) {
     raiseRestoredTo(Feature.ARCHIVE_DETAILS.level());
     for (String step : steps.split(" ", -1)) {
       switch (step) {
         case "finalize" -> raiseRestoredTo(Feature.CHECKED_BASES.level());
         case "drill" -> accept(failedDrill());
+        case "drillWithoutId" -> accept(request(TextRequests.parse(FAILED_DRILL)));
         case "forget" -> forgetMainWithApproval();
-        case "forgetMany" -> registerAndForget(OffsiteState.MAX_FORGOTTEN);
+        case "forgetMany" -> registerAndForget(UsedArchives.MAX);
         case "erase" -> eraseOnMembers();
         default -> throw new IllegalArgumentException(step);
       }
     }
-
-    accept(confirm(1, 2));
-
-    assertThat(restored.state().offsite().confirmedSequence()).isZero();
-    assertThat(problemOfMain()).contains("upgrade the archiver");
-    accept(confirm(withNewBase(report(1, 2))));
-    assertThat(restored.state().offsite().confirmedSequence()).isPositive();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"-1, true", "0, false"})
-  void givenForgottenArchives_whenANewOneRegistersWithoutABase_thenItCountsOnlyBelowTheBound(
-      int fromBound, boolean counts) {
-    raiseRestoredTo(Feature.CHECKED_BASES.level());
-    accept(failedDrill());
-    forgetMainWithApproval();
-    registerAndForget(OffsiteState.MAX_FORGOTTEN + fromBound - 1);
-
-    accept(confirm(report(1).setArchiveId("new")));
-
-    assertThat(restored.state().offsite().confirmedSequence() > 0).isEqualTo(counts);
-    accept(confirm(withNewBase(report(1).setArchiveId("new"))));
-    assertThat(restored.state().offsite().confirmedSequence()).isPositive();
-    registerAndForget(2);
-    assertThat(restored.state().offsite().usedArchiveIds()).hasSize(OffsiteState.MAX_FORGOTTEN);
   }
 
   private void registerAndForget(int count) {
@@ -423,10 +447,7 @@ class OffsiteInLogTest extends RestoreFixture {
   }
 
   private Command failedDrill() {
-    return request(
-        TextRequests.parse(
-            "RecordDrill exercise: 'backup drill' outcome: DRILL_OUTCOME_FAILED"
-                + " damaged_archive_id: 'first'"));
+    return request(TextRequests.parse(FAILED_DRILL + " damaged_archive_id: 'first'"));
   }
 
   private String problemOfMain() {
