@@ -568,6 +568,31 @@ class ArchiverTest {
     assertThat(next.log.toString()).contains("segment " + (number + 1), "continue the chain");
   }
 
+  /** The stale archiver's segments continue each other, so only the head contradicts them. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void givenStaleArchiverWroteAGapInPlaceOfLostSegments_whenRead_thenItIsDamageAndNotTheEnd(
+      int lostSegments) throws IOException {
+    ArchiveSegment last = archive.requireHead();
+    createKey();
+    writeSegments(archiver, lostSegments + 1);
+    ArchiveCatalog stale = last.catalog();
+    ArchiveCatalog skipped =
+        new ArchiveCatalog(
+            stale.clusterId(), Long.MAX_VALUE, stale.end(), 1, 1, stale.bases(), List.of());
+    for (int i = 0; i < lostSegments; i++) {
+      last = new ArchiveSegment(last.number() + 1, last.digest(), skipped, "", null);
+      Files.delete(segment(last.number()));
+      archive.put(last);
+    }
+
+    assertThatThrownBy(() -> ArchiveVerifier.verify(archive))
+        .hasMessageContaining("continue the chain");
+    assertThat(ArchiveVerifier.isEndDamaged(archive)).isTrue();
+    assertThatThrownBy(() -> assertRestoresEverything(archive.requireHead(), (state, keys) -> {}))
+        .hasMessageContaining("The log is intact up to");
+  }
+
   @Test
   void givenPausedArchiverWhoseNextSegmentsWereLost_whenItConfirms_thenTheRealEndHasIt()
       throws IOException {

@@ -40,7 +40,7 @@ public final class ArchiveLogReader {
   public @Nullable LogChunk next() throws IOException {
     while (!gap && segments.hasNext()) {
       ArchiveSegment segment = segments.next();
-      if (previous != null && !previous.equals(segment.previous())) {
+      if ((previous != null && !previous.equals(segment.previous())) || hasFalseGap(segment)) {
         throw broken(archive, segment);
       }
       previous = segment.digest();
@@ -59,6 +59,14 @@ public final class ArchiveLogReader {
       }
     }
     return null;
+  }
+
+  /**
+   * Reading ends at a gap, so no later segment shows whether this one belongs to the chain. A stale
+   * archiver may have written it in place of a lost one. The head knows the latest real gap.
+   */
+  private boolean hasFalseGap(ArchiveSegment segment) {
+    return segment.catalog().startIndex() > Math.max(index, head.catalog().startIndex());
   }
 
   /** The number of the last segment that was read, or else of the first that will be. */
