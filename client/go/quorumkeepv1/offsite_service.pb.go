@@ -238,7 +238,9 @@ type OffsiteCopy struct {
 	// The recovery keys with which the archive can be restored to its end. Empty if none is known.
 	RecoveryKeys []string `protobuf:"bytes,8,rep,name=recovery_keys,json=recoveryKeys,proto3" json:"recovery_keys,omitempty"`
 	// Why the archive does not count until it has a new base; empty if it does.
-	Problem       string `protobuf:"bytes,9,opt,name=problem,proto3" json:"problem,omitempty"`
+	Problem string `protobuf:"bytes,9,opt,name=problem,proto3" json:"problem,omitempty"`
+	// The ID with which an archive has registered. Empty from a node older than 0.5.
+	ArchiveId     string `protobuf:"bytes,10,opt,name=archive_id,json=archiveId,proto3" json:"archive_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -332,6 +334,13 @@ func (x *OffsiteCopy) GetRecoveryKeys() []string {
 func (x *OffsiteCopy) GetProblem() string {
 	if x != nil {
 		return x.Problem
+	}
+	return ""
+}
+
+func (x *OffsiteCopy) GetArchiveId() string {
+	if x != nil {
+		return x.ArchiveId
 	}
 	return ""
 }
@@ -1006,7 +1015,7 @@ const file_quorumkeep_v1_offsite_service_proto_rawDesc = "" +
 	"\x15depends_on_local_disk\x18\x0f \x01(\bR\x12dependsOnLocalDisk\x122\n" +
 	"\bkey_loss\x18\x10 \x01(\v2\x17.quorumkeep.v1.SiteLossR\akeyLoss\x128\n" +
 	"\vchange_loss\x18\x11 \x01(\v2\x17.quorumkeep.v1.SiteLossR\n" +
-	"changeLoss\"\xbe\x02\n" +
+	"changeLoss\"\xdd\x02\n" +
 	"\vOffsiteCopy\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1b\n" +
 	"\tin_policy\x18\x02 \x01(\bR\binPolicy\x12-\n" +
@@ -1017,7 +1026,10 @@ const file_quorumkeep_v1_offsite_service_proto_rawDesc = "" +
 	"\n" +
 	"local_disk\x18\a \x01(\bR\tlocalDisk\x12#\n" +
 	"\rrecovery_keys\x18\b \x03(\tR\frecoveryKeys\x12\x18\n" +
-	"\aproblem\x18\t \x01(\tR\aproblem\"\xb9\x01\n" +
+	"\aproblem\x18\t \x01(\tR\aproblem\x12\x1d\n" +
+	"\n" +
+	"archive_id\x18\n" +
+	" \x01(\tR\tarchiveId\"\xb9\x01\n" +
 	"\x17SetOffsitePolicyRequest\x12\x16\n" +
 	"\x06copies\x18\x01 \x03(\tR\x06copies\x12'\n" +
 	"\x0frequired_copies\x18\x02 \x01(\x05R\x0erequiredCopies\x12\x1c\n" +

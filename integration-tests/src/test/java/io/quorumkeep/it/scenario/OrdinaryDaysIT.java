@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.scenario;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,6 +16,7 @@ import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.GetClusterStatusRequest;
+import io.quorumkeep.v1.OffsiteCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,8 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a backup does while the site still runs. */
 class OrdinaryDaysIT {
@@ -163,17 +167,55 @@ class OrdinaryDaysIT {
     try (Stream<Path> bases = Files.list(directory.resolve("live/bases"))) {
       Files.write(bases.findFirst().orElseThrow().resolve("state"), NONE);
     }
-    Path id = directory.resolve("live/id");
-    String registered = Files.readString(id);
-    Files.writeString(id, "garbled");
-    String drill = "backup drill @live --recovery-key " + cluster.recoveryKey();
-    for (String check : List.of(drill, "backup verify @live")) {
-      assertThat(refuse(check)).contains("still counts").doesNotContain("does not count");
-    }
-    Files.writeString(id, registered);
     assertThat(refuse("backup verify @live")).contains("does not count");
-    assertThat(refuse(drill)).doesNotContain("still counts");
     assertThat(run("cluster status")).contains("DOES NOT COUNT");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"backup verify", "backup drill --recovery-key KEY"})
+  void givenArchivesThatLostTheirIds_whenChecked_thenTheyAreFoundByLocationAndNoLongerCount(
+      String command) throws IOException {
+    String check = command.replace("KEY", cluster.recoveryKey().toString()) + " @";
+    List<String> names = List.of("garbled", "emptied", "removed", "swapped", "twin");
+    for (String name : names) {
+      ContinuousBackup backup =
+          new ContinuousBackup(cluster, directory.resolve(name).toString(), ROOM, name);
+      try {
+        await()
+            .atMost(ChaosInvariants.TIMEOUT)
+            .until(() -> countedArchives().contains("archives/" + name));
+      } finally {
+        backup.close();
+      }
+    }
+    Files.move(directory.resolve("removed"), directory.resolve("gone"));
+    Files.move(directory.resolve("emptied"), directory.resolve("unmounted"));
+    Files.createDirectory(directory.resolve("emptied"));
+    for (String name : List.of("garbled", "swapped")) {
+      Files.move(directory.resolve(name + "/bases"), directory.resolve(name + "-bases"));
+    }
+    Files.writeString(directory.resolve("garbled/id"), "garbled");
+    Files.copy(directory.resolve("twin/id"), directory.resolve("swapped/id"), REPLACE_EXISTING);
+
+    assertThat(refuse(check + "mistyped")).doesNotContain("count");
+    for (int i = 0; i < names.size() - 1; i++) {
+      assertThat(countedArchives()).hasSize(names.size() - i);
+      assertThat(refuse(check + names.get(i))).doesNotContain("still counts");
+      assertThat(countedArchives()).doesNotContain("archives/" + names.get(i));
+    }
+    assertThat(countedArchives()).as("the last one could be either archive").isEmpty();
+  }
+
+  private List<String> countedArchives() {
+    return client
+        .admin()
+        .getClusterStatus(GetClusterStatusRequest.getDefaultInstance())
+        .getOffsite()
+        .getCopiesList()
+        .stream()
+        .filter(copy -> copy.getConfirmedSequence() > 0)
+        .map(OffsiteCopy::getName)
+        .toList();
   }
 
   @Test

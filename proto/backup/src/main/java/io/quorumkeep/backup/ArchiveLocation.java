@@ -29,12 +29,13 @@ public record ArchiveLocation(String name, boolean isLocalDisk) {
           store + (store.endpoint().isEmpty() ? "" : " at " + store.endpoint()), false);
     }
     Path path = directory.path().toAbsolutePath().normalize();
+    String host = "";
     try {
-      String host = Files.isReadable(HOST_NAME) ? Files.readAllLines(HOST_NAME).get(0) + ":" : "";
+      host = Files.isReadable(HOST_NAME) ? Files.readAllLines(HOST_NAME).get(0) + ":" : "";
       return new ArchiveLocation(
           host + path, !NETWORK_FILE_SYSTEMS.contains(Files.getFileStore(path).type()));
     } catch (IOException unknownFileSystem) {
-      return new ArchiveLocation(path.toString(), true);
+      return new ArchiveLocation(host + path, true);
     }
   }
 

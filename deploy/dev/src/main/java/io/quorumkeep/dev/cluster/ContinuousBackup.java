@@ -22,12 +22,19 @@ public final class ContinuousBackup implements AutoCloseable {
    */
   public ContinuousBackup(LocalCluster cluster, String location, CommandRun.Room room)
       throws IOException {
+    this(cluster, location, room, "main");
+  }
+
+  /** The same for an archive of another name, which {@link #require} does not apply to. */
+  public ContinuousBackup(LocalCluster cluster, String location, CommandRun.Room room, String name)
+      throws IOException {
     this.cluster = cluster;
     this.location = location;
     this.room = room;
     this.output = cluster.nodes().get(0).directory().resolveSibling("backup-follow.log");
     this.archiver =
-        CommandRun.startClient(cluster, room, output, "backup", "follow", "--to", location);
+        CommandRun.startClient(
+            cluster, room, output, "backup", "follow", "--to", location, "--name", name);
     Runtime.getRuntime().addShutdownHook(new Thread(archiver::destroyForcibly, "stop-follower"));
   }
 

@@ -51,6 +51,7 @@ final class OffsiteMessages {
               .setInPolicy(state.policy().copies().contains(name))
               .setConfirmedSequence(mark.sequence())
               .addAllEpochs(mark.epochs())
+              .setArchiveId(mark.archiveId())
               .setLocation(mark.archive().location())
               .setLocalDisk(mark.archive().localDisk())
               .addAllRecoveryKeys(mark.archive().recoveryKeys())

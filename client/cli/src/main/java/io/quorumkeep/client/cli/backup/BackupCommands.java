@@ -3,6 +3,7 @@ package io.quorumkeep.client.cli.backup;
 
 import io.quorumkeep.backup.BackupArchive;
 import io.quorumkeep.backup.BackupDescription;
+import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.backup.BackupFiles;
 import io.quorumkeep.backup.Folder;
 import io.quorumkeep.client.cli.args.CommonHelp;
@@ -101,6 +102,15 @@ public final class BackupCommands {
       return VerifyArchiveCommand.run(invocation, archive);
     }
     BackupFiles files = new BackupFiles(archive.store());
+    try {
+      var unused = files.description();
+    } catch (BackupException e) {
+      // An archive that has lost its whole log looks like a backup without a manifest.
+      if (e.getCause() instanceof NoSuchFileException) {
+        VerifyArchiveCommand.withdrawMark(invocation, archive, e);
+      }
+      throw e;
+    }
     BackupDescription description = verify(invocation, files);
     boolean opens = invocation.has("--recovery-key") || invocation.has("--share");
     if (opens) {

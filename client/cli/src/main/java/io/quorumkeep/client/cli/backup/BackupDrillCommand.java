@@ -122,10 +122,10 @@ final class BackupDrillCommand {
 
   private void recordDamage(String findings, BackupArchive archive) {
     DamagedArchive damaged = new DamagedArchive(invocation, archive);
-    record(DrillOutcome.DRILL_OUTCOME_FAILED, findings, damaged.id());
+    damaged.ids().forEach(id -> record(DrillOutcome.DRILL_OUTCOME_FAILED, findings, id));
     try {
       boolean unused = damaged.warnIfStillCounted();
-    } catch (IOException | QuorumkeepException e) {
+    } catch (QuorumkeepException e) {
       invocation.message(
           "warning: it is unknown whether the cluster still counts it: " + e.getMessage());
     }

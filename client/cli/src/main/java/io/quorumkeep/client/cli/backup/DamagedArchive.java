@@ -4,30 +4,47 @@ package io.quorumkeep.client.cli.backup;
 import io.quorumkeep.backup.ArchiveLocation;
 import io.quorumkeep.backup.BackupArchive;
 import io.quorumkeep.client.cli.command.CommandContext;
+import io.quorumkeep.client.cli.io.OutputTarget;
 import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.OffsiteCopy;
 import java.io.IOException;
 import java.util.List;
 
 /**
- * An archive that has failed a check. The cluster withdraws its mark by the ID that the archive
- * holds, and that ID can be damaged too.
+ * An archive that has failed a check. The cluster withdraws a mark by the archive's ID. That ID can
+ * be lost with the data, so the marks that were registered from this location are withdrawn too.
  */
 record DamagedArchive(CommandContext invocation, BackupArchive archive) {
+  /** The IDs to report, each in a record of its own. One that is empty names no archive. */
+  List<String> ids() {
+    String stored = storedId();
+    List<String> registered =
+        archives().stream()
+            .filter(copy -> isHere(copy) || copy.getArchiveId().equals(stored))
+            .map(OffsiteCopy::getArchiveId)
+            .filter(id -> !id.isEmpty())
+            .distinct()
+            .toList();
+    return registered.isEmpty() ? List.of(stored) : registered;
+  }
+
   /** Empty for a single backup, and if the ID is unreadable. */
-  String id() {
+  private String storedId() {
     try {
       return archive.exists() ? BackupDrillCommand.line(archive.id(), 64) : "";
     } catch (IOException e) {
-      invocation.message("warning: cannot tell the cluster which archive failed: " + e);
+      invocation.message("warning: cannot read the archive's ID: " + OutputTarget.reason(e));
       return "";
     }
   }
 
   /** Whether the cluster has an archive that reports this location. */
-  boolean isRegistered() throws IOException {
-    ArchiveLocation here = ArchiveLocation.of(archive.store());
-    return archives().stream().anyMatch(copy -> here.isReportedAs(copy.getLocation()));
+  boolean isRegistered() {
+    return archives().stream().anyMatch(this::isHere);
+  }
+
+  private boolean isHere(OffsiteCopy copy) {
+    return ArchiveLocation.of(archive.store()).isReportedAs(copy.getLocation());
   }
 
   /**
@@ -35,12 +52,11 @@ record DamagedArchive(CommandContext invocation, BackupArchive archive) {
    *
    * @return whether there is one
    */
-  boolean warnIfStillCounted() throws IOException {
-    ArchiveLocation here = ArchiveLocation.of(archive.store());
+  boolean warnIfStillCounted() {
     List<OffsiteCopy> counted =
         archives().stream()
             .filter(copy -> copy.getConfirmedSequence() > 0)
-            .filter(copy -> copy.getLocation().isEmpty() || here.isReportedAs(copy.getLocation()))
+            .filter(copy -> copy.getLocation().isEmpty() || isHere(copy))
             .toList();
     for (OffsiteCopy copy : counted) {
       invocation.message(

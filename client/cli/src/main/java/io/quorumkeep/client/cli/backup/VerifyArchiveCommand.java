@@ -69,28 +69,28 @@ final class VerifyArchiveCommand {
   /**
    * A copy has the same ID, but its damage says nothing about the archive that the cluster counts.
    */
-  private static void withdrawMark(
+  static void withdrawMark(
       CommandContext invocation, BackupArchive archive, BackupException damage) {
     try {
       DamagedArchive damaged = new DamagedArchive(invocation, archive);
-      if (damaged.isRegistered() && ArchiveVerifier.isEndDamaged(archive)) {
-        invocation
-            .admin()
-            .recordDrill(
-                RecordDrillRequest.newBuilder()
-                    .setExercise("backup verify")
-                    .setOutcome(DrillOutcome.DRILL_OUTCOME_FAILED)
-                    .setDamagedArchiveId(damaged.id())
-                    .setFindings(
-                        BackupDrillCommand.line(
-                            String.valueOf(damage.getMessage()), BackupDrillCommand.MAX_FINDINGS))
-                    .build());
+      if (damaged.isRegistered() && (!archive.exists() || ArchiveVerifier.isEndDamaged(archive))) {
+        RecordDrillRequest.Builder failure =
+            RecordDrillRequest.newBuilder()
+                .setExercise("backup verify")
+                .setOutcome(DrillOutcome.DRILL_OUTCOME_FAILED)
+                .setFindings(
+                    BackupDrillCommand.line(
+                        String.valueOf(damage.getMessage()), BackupDrillCommand.MAX_FINDINGS));
+        for (String id : damaged.ids()) {
+          invocation.admin().recordDrill(failure.setDamagedArchiveId(id).build());
+        }
         if (!damaged.warnIfStillCounted()) {
           invocation.message("The cluster does not count this archive until it has a new base.");
         }
       }
     } catch (QuorumkeepException | UsageException | IOException e) {
-      invocation.message("warning: the cluster may still count this archive: " + e.getMessage());
+      invocation.message(
+          "warning: the cluster may still count an archive at this location: " + e.getMessage());
     }
   }
 }
