@@ -52,6 +52,8 @@ final class ArchiverFixture implements ArchivedCluster {
 
   ConfirmOffsiteRequest lastConfirmation = ConfirmOffsiteRequest.getDefaultInstance();
 
+  int startedBases;
+
   /** A base is not complete before this is. */
   CompletableFuture<?> baseGate = CompletableFuture.completedFuture(null);
 
@@ -120,6 +122,7 @@ final class ArchiverFixture implements ArchivedCluster {
 
   @Override
   public CompletableFuture<CreateBackupResponse> createBackup() {
+    startedBases++;
     return call(SingleNode.ADMIN, CreateBackupRequest.getDefaultInstance());
   }
 

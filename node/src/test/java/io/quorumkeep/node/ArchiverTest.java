@@ -12,6 +12,7 @@ import io.quorumkeep.backup.ArchivePosition;
 import io.quorumkeep.backup.ArchiveSegment;
 import io.quorumkeep.backup.ArchiveVerifier;
 import io.quorumkeep.backup.BackupArchive;
+import io.quorumkeep.backup.BackupDescription;
 import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.backup.DirectoryFolder;
 import io.quorumkeep.backup.EndMarkers;
@@ -566,6 +567,27 @@ class ArchiverTest {
     next.runUntil(() -> mark().confirmedAt() == null);
 
     assertThat(next.log.toString()).contains("segment " + (number + 1), "continue the chain");
+  }
+
+  @Test
+  void givenAnotherArchiverAddedABaseOfALaterEpoch_whenAnOlderOneIsStarted_thenItIsNotWritten()
+      throws IOException {
+    ArchiveSegment head = archive.requireHead();
+    ArchiveCatalog now = head.catalog();
+    ArchiveCatalog.Base first = now.newestBase().orElseThrow();
+    BackupDescription later =
+        BackupDescription.parse(first.description().text().replace("epochs 1", "epochs 2"));
+    List<ArchiveCatalog.Base> bases =
+        List.of(first, new ArchiveCatalog.Base(later, "0".repeat(64), head.number()));
+    ArchiveCatalog erasing =
+        new ArchiveCatalog(now.clusterId(), now.startIndex(), now.end(), 1, 1, bases, List.of());
+    archive.put(new ArchiveSegment(head.number() + 1, head.digest(), erasing, "", null));
+    ArchiverFixture second = newArchiver(2);
+
+    second.runUntil(
+        () -> second.startedBases == 2 || archive.store().child("bases").children().size() > 1);
+
+    assertThat(archive.store().child("bases").children()).containsExactly(first.name());
   }
 
   /** The stale archiver's segments continue each other, so only the head contradicts them. */

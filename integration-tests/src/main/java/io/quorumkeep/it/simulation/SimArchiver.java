@@ -59,7 +59,9 @@ final class SimArchiver implements ArchivedCluster {
                 // Frequent bases would repair what a script has just damaged.
                 Duration.ofSeconds(!isAimed && random.chance(300) ? 1 : 3_600),
                 random.between(1, 3),
-                Duration.ofSeconds(bug == DisasterBug.BASE_NOT_REREAD ? 3_600 : 1)));
+                Duration.ofSeconds(bug == DisasterBug.BASE_NOT_REREAD ? 3_600 : 1),
+                // Runs are short. A write ends within a few latencies of the step that begins it.
+                Duration.ofNanos(5 * MAX_LATENCY_NANOS)));
   }
 
   /** A step cancels the others that were scheduled before it. */

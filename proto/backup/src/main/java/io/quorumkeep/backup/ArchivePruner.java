@@ -16,6 +16,10 @@ import java.util.regex.Pattern;
 /**
  * Deletes what the catalog no longer lists, in the background. An outdated catalog is safe to use:
  * what it has dropped never returns, and nothing newer than its newest base is touched.
+ *
+ * <p>Another archiver may have begun to write a base of the old epoch just before the catalog
+ * dropped that epoch, and a listing does not show a write in flight. So an epoch counts as
+ * destroyed only after a pass that began a grace period later.
  */
 final class ArchivePruner {
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
@@ -28,11 +32,16 @@ final class ArchivePruner {
   private final BackupArchive archive;
   private final InstantSource clock;
   private final Consumer<String> log;
+  private final Duration grace;
   private final ArchiverTask<Pass> secrets;
   private final ArchiverTask<Long> segments;
   private List<ArchiveCatalog.Base> retained = List.of();
   private Instant due = Instant.MIN;
   private long firstSegment;
+  private int neededEpoch;
+  private Instant graceEnd = Instant.MIN;
+  private boolean beganAfterGrace;
+  private int oldestEpoch;
 
   /**
    * No secret older than those of {@code retained} is left.
@@ -41,8 +50,9 @@ final class ArchivePruner {
    */
   private record Pass(List<ArchiveCatalog.Base> retained, List<IOException> postponed) {}
 
-  ArchivePruner(BackupArchive archive, Archiver.Ports ports) {
+  ArchivePruner(BackupArchive archive, Archiver.Ports ports, Duration grace) {
     this.archive = archive;
+    this.grace = grace;
     this.clock = ports.clock();
     this.log = ports.log();
     this.secrets = new ArchiverTask<>("destroy old bases and key objects", MAX_BACKOFF, ports);
@@ -51,7 +61,7 @@ final class ArchivePruner {
 
   /** The store holds no secret of an earlier epoch; 0 if that was not checked yet. */
   int oldestEpoch() {
-    return retained.isEmpty() ? 0 : retained.get(0).oldestEpoch();
+    return oldestEpoch;
   }
 
   /** For a base that another archiver's has superseded. */
@@ -61,6 +71,7 @@ final class ArchivePruner {
 
   /** Segments are a task of their own, so that an erasure does not wait for thousands of them. */
   void step(List<ArchiveCatalog.Base> bases) {
+    Instant now = clock.instant();
     Pass done = secrets.poll();
     if (done != null) {
       retained = done.retained();
@@ -71,11 +82,17 @@ final class ArchivePruner {
                 + " old bases or key objects yet, which hold no erased secret: "
                 + done.postponed().get(0).getMessage());
       }
-      due = clock.instant().plus(INTERVAL);
+      if (beganAfterGrace) {
+        oldestEpoch = retained.get(0).oldestEpoch();
+      }
+      due = beganAfterGrace ? now.plus(INTERVAL) : graceEnd;
     }
-    if (secrets.isReady()
-        && !bases.isEmpty()
-        && (!bases.equals(retained) || clock.instant().isAfter(due))) {
+    if (secrets.isReady() && !bases.isEmpty() && (!bases.equals(retained) || !now.isBefore(due))) {
+      if (bases.get(0).oldestEpoch() > neededEpoch) {
+        neededEpoch = bases.get(0).oldestEpoch();
+        graceEnd = now.plus(grace);
+      }
+      beganAfterGrace = !now.isBefore(graceEnd);
       secrets.start(secrets.inBackground(() -> destroyAllBut(bases)));
     }
     firstSegment = Objects.requireNonNullElse(segments.poll(), firstSegment);
@@ -88,7 +105,7 @@ final class ArchivePruner {
   /** One locked object holds up neither the others, nor an erasure that does not concern it. */
   private Pass destroyAllBut(List<ArchiveCatalog.Base> bases) throws IOException {
     long newest = bases.get(bases.size() - 1).index();
-    int oldestEpoch = bases.get(0).oldestEpoch();
+    int needed = bases.get(0).oldestEpoch();
     List<IOException> postponed = new ArrayList<>();
     List<IOException> blocking = new ArrayList<>();
     ObjectStore folders = archive.store().child(BackupArchive.BASES);
@@ -101,7 +118,7 @@ final class ArchivePruner {
           destroyBase(folders.child(name));
           deleteHidden(folders.child(name), postponed);
         } catch (IOException e) {
-          (holdsNothingBefore(oldestEpoch, folders.child(name)) ? postponed : blocking).add(e);
+          (holdsNothingBefore(needed, folders.child(name)) ? postponed : blocking).add(e);
         }
       }
     }
@@ -113,7 +130,7 @@ final class ArchivePruner {
           folder.destroyAll("");
           folder.remove();
         } catch (IOException e) {
-          (epoch >= oldestEpoch ? postponed : blocking).add(e);
+          (epoch >= needed ? postponed : blocking).add(e);
         }
       }
     }

@@ -69,13 +69,24 @@ public final class Archiver {
    * @param name what the cluster calls the archive
    * @param newArchiveId random; used if the archive is new
    * @param baseInterval in log time
+   * @param writeGrace how long an erasure waits for the writes that another archiver has begun
    */
   public record Settings(
       String name,
       String newArchiveId,
       Duration baseInterval,
       int keepBases,
-      Duration checkInterval) {
+      Duration checkInterval,
+      Duration writeGrace) {
+    public Settings(
+        String name,
+        String newArchiveId,
+        Duration baseInterval,
+        int keepBases,
+        Duration checkInterval) {
+      this(name, newArchiveId, baseInterval, keepBases, checkInterval, Duration.ofSeconds(5));
+    }
+
     public Settings(String name, String newArchiveId, Duration baseInterval, int keepBases) {
       this(name, newArchiveId, baseInterval, keepBases, Duration.ofMinutes(1));
     }
@@ -104,7 +115,7 @@ public final class Archiver {
         new ArchiveWriter(archive, settings.newArchiveId(), ports.clock(), checker::checkSuccessor);
     this.shipper = new LogShipper(archive, writer, ports);
     this.baseJob = new BaseBackupJob(archive, ports);
-    this.pruner = new ArchivePruner(archive, ports);
+    this.pruner = new ArchivePruner(archive, ports, settings.writeGrace());
     this.ends = new EndMarkers(archive, ports);
     this.recipients = new ArchiveRecipients(archive, ports.cluster());
     this.write = new ArchiverTask<>("write to " + ports.store(), MAX_BACKOFF, ports);
@@ -178,7 +189,9 @@ public final class Archiver {
     } else if (needsBase()) {
       baseJob.request(writer.segments() + 1);
     }
-    baseJob.copy(Math.max(confirmed.neededEpoch(), catalog().oldestEpoch()));
+    // Another archiver's base may be the first sign of an erasure.
+    int newest = catalog().newestBase().map(ArchiveCatalog.Base::oldestEpoch).orElse(0);
+    baseJob.copy(Math.max(confirmed.neededEpoch(), Math.max(newest, catalog().oldestEpoch())));
     ArchiveCatalog retained = catalog().retaining(settings.keepBases(), confirmed.neededEpoch());
     if (!retained.equals(catalog())) {
       writer.append(retained, null);

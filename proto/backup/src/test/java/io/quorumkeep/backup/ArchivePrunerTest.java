@@ -8,6 +8,7 @@ import io.quorumkeep.common.Hashing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,14 +20,17 @@ import org.junit.jupiter.api.io.TempDir;
 class ArchivePrunerTest {
   private static final String CLUSTER = "6f1f6a3e-9f5e-4f0e-8d6b-0a3c1c5a7e11";
   private static final String DIGEST = "0".repeat(64);
+  private static final Duration GRACE = Duration.ofSeconds(5);
 
   private final Set<String> locked = new HashSet<>();
   private final List<String> log = new ArrayList<>();
   private final BackupArchive archive;
   private final ArchivePruner pruner;
+  private Instant now = Instant.EPOCH;
 
-  ArchivePrunerTest(@TempDir Path directory) {
+  ArchivePrunerTest(@TempDir Path directory) throws IOException {
     ObjectStore store = new LockingStore(new DirectoryFolder(directory), locked);
+    store.createChild(BackupArchive.LOG);
     archive = new BackupArchive(store);
     pruner =
         new ArchivePruner(
@@ -34,10 +38,11 @@ class ArchivePrunerTest {
             new Archiver.Ports(
                 store,
                 new LogShipperTest.NewEpochInEachEntry(),
-                () -> Instant.EPOCH,
+                () -> now,
                 Runnable::run,
                 () -> {},
-                log::add));
+                log::add),
+            GRACE);
   }
 
   @Test
@@ -51,7 +56,7 @@ class ArchivePrunerTest {
 
     assertThat(pruner.oldestEpoch()).isEqualTo(2);
     assertThat(bases()).containsExactly(surplus.name(), newest.name());
-    assertThat(log).singleElement().asString().contains("is locked");
+    assertThat(log).isNotEmpty().allMatch(line -> line.contains("is locked"));
   }
 
   @Test
@@ -77,7 +82,33 @@ class ArchivePrunerTest {
     assertThat(pruner.oldestEpoch()).isZero();
   }
 
+  @Test
+  void givenOldBaseThatArrivesAfterAPass_whenTheGraceEnds_thenItIsGoneBeforeTheEpochIsReported()
+      throws IOException {
+    prune(write(1, 1));
+    ArchiveCatalog.Base newest = write(3, 2);
+    pass(newest);
+    now = now.plus(GRACE).minusMillis(1);
+    pruner.runSoon();
+    pass(newest);
+    assertThat(bases()).containsExactly(newest.name());
+    write(2, 1);
+    assertThat(pruner.oldestEpoch()).isEqualTo(1);
+
+    now = now.plusMillis(1);
+    pass(newest);
+
+    assertThat(pruner.oldestEpoch()).isEqualTo(2);
+    assertThat(bases()).containsExactly(newest.name());
+  }
+
   private void prune(ArchiveCatalog.Base retained) {
+    pass(retained);
+    now = now.plus(GRACE);
+    pass(retained);
+  }
+
+  private void pass(ArchiveCatalog.Base retained) {
     pruner.step(List.of(retained));
     pruner.step(List.of(retained));
   }
