@@ -82,11 +82,19 @@ record ArchiveMishaps(
         objects.put(path, content);
       }
       admin.world().journal().note(() -> (deletes ? "lost " : "corrupted ") + path);
-      invariants.damaged(base.index());
-
+      invariants.damaged(base.index(), Math.max(base.index(), newestReadBack()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** An archiver stores the size of a base when it has read it back. */
+  private long newestReadBack() {
+    return objects.keySet().stream()
+        .filter(path -> path.startsWith("bases/") && path.endsWith("/size"))
+        .mapToLong(path -> Long.parseLong(path.split("[/-]", -1)[1]))
+        .max()
+        .orElse(0);
   }
 
   private static boolean isNeeded(String path, ArchiveCatalog.Base base, ArchiveSegment head) {

@@ -54,6 +54,8 @@ final class DisasterInvariants {
   private final Map<String, Predicate<StateReader>> restrictions = new LinkedHashMap<>();
 
   private long damagedBase;
+  private long readBackBase;
+  private boolean wasReported;
   private Damage damage = Damage.NONE;
 
   /** Nobody can promise anything about damage until a check has found it. */
@@ -75,10 +77,23 @@ final class DisasterInvariants {
     world.journal().count(what);
   }
 
-  void damaged(long base) {
+  /**
+   * Notes new damage.
+   *
+   * @param base the newest in the catalog
+   * @param readBack the newest base that an archiver has read back, and may be about to add
+   */
+  void damaged(long base, long readBack) {
     damagedBase = base;
+    readBackBase = readBack;
+    wasReported = false;
     count("damaged archives");
     damage = Damage.UNNOTICED;
+  }
+
+  void reportedDamage() {
+    count("reports of damage");
+    wasReported = true;
   }
 
   /** The archiver has reported the damage, or has had the time to. */
@@ -163,8 +178,9 @@ final class DisasterInvariants {
 
   /** Restores as if all nodes were lost now. The run continues unchanged. */
   void checkRestore(BackupArchive archive) {
-    if (world.truth().state().offsite().mark("archives/main").archive().minBaseIndex()
-        > damagedBase) {
+    long required = world.truth().state().offsite().mark("archives/main").archive().minBaseIndex();
+    // Announcing a base also raises that index, but says nothing of damage after its read-back.
+    if (required > (wasReported ? damagedBase : readBackBase)) {
       expectNoticed();
     }
     boolean noneLost = saysNoneLost();

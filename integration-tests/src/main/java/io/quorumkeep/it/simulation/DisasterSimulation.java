@@ -81,6 +81,9 @@ final class DisasterSimulation {
               if (record.reason().equals(RejectionReason.NOT_YET_OFF_SITE.name())) {
                 invariants.count("refused as not off-site");
               }
+              if (new AuditRecordDetails(record).text("damaged").equals("true")) {
+                invariants.reportedDamage();
+              }
             });
     world.truth().examine(() -> {});
     this.nodes = Simulation.newNodes(world, random, firstSecret);
