@@ -66,7 +66,7 @@ public final class ArchiveLogReader {
    * archiver may have written it in place of a lost one. The head knows the latest real gap.
    */
   private boolean hasFalseGap(ArchiveSegment segment) {
-    return segment.catalog().startIndex() > Math.max(index, head.catalog().startIndex());
+    return segment.catalog().startIndex() > head.catalog().startIndex();
   }
 
   /** The number of the last segment that was read, or else of the first that will be. */
