@@ -16,6 +16,7 @@ import io.quorumkeep.it.chaos.ChaosInvariants;
 import io.quorumkeep.raft.local.Ports;
 import io.quorumkeep.v1.ApproveProposalRequest;
 import io.quorumkeep.v1.GetClusterStatusRequest;
+import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.OffsiteCopy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,12 +129,7 @@ class OrdinaryDaysIT {
       run("key create pay/card");
       run("backup create --to @singles/source");
     }
-    assertThat(
-            new ProcessBuilder("cp", "-r", "live", "replica")
-                .directory(directory.toFile())
-                .start()
-                .waitFor())
-        .isZero();
+    copy("live", "replica");
     assertThat(restore(cluster.successor("stale"), "replica", "--complete"))
         .contains("stale copy", "skips")
         .doesNotContain("No key that was in use is lost");
@@ -167,6 +163,8 @@ class OrdinaryDaysIT {
     try (Stream<Path> bases = Files.list(directory.resolve("live/bases"))) {
       Files.write(bases.findFirst().orElseThrow().resolve("state"), NONE);
     }
+    assertThat(refuse("backup verify @live --ca @lost"))
+        .contains("without the cluster", "/state was changed");
     assertThat(refuse("backup verify @live")).contains("does not count");
     assertThat(run("cluster status")).contains("DOES NOT COUNT");
   }
@@ -178,41 +176,89 @@ class OrdinaryDaysIT {
     String check = command.replace("KEY", cluster.recoveryKey().toString()) + " @";
     List<String> names = List.of("garbled", "emptied", "removed", "swapped", "twin");
     for (String name : names) {
-      ContinuousBackup backup =
-          new ContinuousBackup(cluster, directory.resolve(name).toString(), ROOM, name);
-      try {
-        await()
-            .atMost(ChaosInvariants.TIMEOUT)
-            .until(() -> countedArchives().contains("archives/" + name));
-      } finally {
-        backup.close();
-      }
+      follow(name);
     }
     Files.move(directory.resolve("removed"), directory.resolve("gone"));
     Files.move(directory.resolve("emptied"), directory.resolve("unmounted"));
     Files.createDirectory(directory.resolve("emptied"));
+    Files.writeString(directory.resolve("garbled/id"), "garbled");
+    Files.copy(directory.resolve("twin/id"), directory.resolve("swapped/id"), REPLACE_EXISTING);
+    assertThat(run(check + "garbled")).contains("with another ID");
     for (String name : List.of("garbled", "swapped")) {
       Files.move(directory.resolve(name + "/bases"), directory.resolve(name + "-bases"));
     }
-    Files.writeString(directory.resolve("garbled/id"), "garbled");
-    Files.copy(directory.resolve("twin/id"), directory.resolve("swapped/id"), REPLACE_EXISTING);
 
-    assertThat(refuse(check + "mistyped")).doesNotContain("count");
+    assertThat(refuse(check + "mistyped")).contains("does not exist", "No archive is registered");
     for (int i = 0; i < names.size() - 1; i++) {
       assertThat(countedArchives()).hasSize(names.size() - i);
-      assertThat(refuse(check + names.get(i))).doesNotContain("still counts");
-      assertThat(countedArchives()).doesNotContain("archives/" + names.get(i));
+      assertThat(refuse(check + names.get(i)))
+          .contains("does not count archives/" + names.get(i))
+          .doesNotContain("still counts");
     }
     assertThat(countedArchives()).as("the last one could be either archive").isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"backup verify", "backup drill --recovery-key KEY"})
+  void givenArchivesThatWereRolledBack_whenChecked_thenTheyFailAndNoLongerCount(String command)
+      throws Exception {
+    String check = command.replace("KEY", cluster.recoveryKey().toString()) + " @";
+    follow("live");
+    copy("live", "snapshot");
+    run("key create pay/card");
+    follow("live");
+    follow("cut");
+    Files.createSymbolicLink(directory.resolve("link"), directory.resolve("live"));
+    assertThat(run(check + "link")).doesNotContain("warning");
+    assertThat(run(check + "snapshot")).contains("Unless this is an older copy");
+
+    Files.move(directory.resolve("live"), directory.resolve("lost"));
+    Files.move(directory.resolve("snapshot"), directory.resolve("live"));
+    Files.move(Files.createDirectories(directory.resolve("cut/ends")), directory.resolve("ends"));
+    try (Stream<Path> segments = Files.list(directory.resolve("cut/log/0000000000000000"))) {
+      for (Path segment : segments.sorted().skip(1).toList()) {
+        Files.delete(segment);
+      }
+    }
+
+    assertThat(refuse(check + "link")).contains("rolled back", "does not count archives/live");
+    assertThat(countedArchives()).containsExactly("archives/cut");
+    assertThat(refuse(check + "cut")).contains("does not count archives/cut");
+  }
+
+  /** Runs an archiver until it has confirmed all that has happened so far. */
+  private void follow(String name) throws IOException {
+    long last = status().getAuditSequence();
+    ContinuousBackup backup =
+        new ContinuousBackup(cluster, directory.resolve(name).toString(), ROOM, name);
+    try {
+      await()
+          .atMost(ChaosInvariants.TIMEOUT)
+          .until(
+              () ->
+                  status().getOffsite().getCopiesList().stream()
+                      .filter(copy -> copy.getName().equals("archives/" + name))
+                      .anyMatch(copy -> copy.getConfirmedSequence() >= Math.max(1, last)));
+    } finally {
+      backup.close();
+    }
+  }
+
+  private void copy(String from, String to) throws IOException, InterruptedException {
+    assertThat(
+            new ProcessBuilder("cp", "-r", from, to)
+                .directory(directory.toFile())
+                .start()
+                .waitFor())
+        .isZero();
+  }
+
+  private GetClusterStatusResponse status() {
+    return client.admin().getClusterStatus(GetClusterStatusRequest.getDefaultInstance());
+  }
+
   private List<String> countedArchives() {
-    return client
-        .admin()
-        .getClusterStatus(GetClusterStatusRequest.getDefaultInstance())
-        .getOffsite()
-        .getCopiesList()
-        .stream()
+    return status().getOffsite().getCopiesList().stream()
         .filter(copy -> copy.getConfirmedSequence() > 0)
         .map(OffsiteCopy::getName)
         .toList();

@@ -3,6 +3,7 @@ package io.quorumkeep.backup;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Set;
 
@@ -42,6 +43,19 @@ public record ArchiveLocation(String name, boolean isLocalDisk) {
   /** Whether an archiver's report names this place. Release 0.4 left the endpoint out. */
   public boolean isReportedAs(String reported) {
     return name.equals(reported) || (name.contains("://") && withoutServer(name).equals(reported));
+  }
+
+  /** Whether an archiver's report names this directory of this host by another path. */
+  public boolean isLinkedTo(String reported) {
+    String path = withoutServer(name);
+    String host = name.substring(0, Math.max(0, name.indexOf(path)));
+    try {
+      return !name.contains("://")
+          && reported.startsWith(host + "/")
+          && Files.isSameFile(Path.of(path), Path.of(withoutServer(reported)));
+    } catch (IOException | InvalidPathException notThere) {
+      return false;
+    }
   }
 
   /** Whether this is in the bucket of another location, or below its directory. */

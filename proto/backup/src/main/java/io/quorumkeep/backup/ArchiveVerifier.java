@@ -50,7 +50,13 @@ public final class ArchiveVerifier {
    * that.
    */
   public static boolean isEndDamaged(BackupArchive archive) throws IOException {
+    return isEndDamaged(archive, 0);
+  }
+
+  /** The same, or whether that restore would end before the audit record {@code confirmed}. */
+  public static boolean isEndDamaged(BackupArchive archive, long confirmed) throws IOException {
     try {
+      long restorable = 0;
       long reached = EndMarkers.lastRecord(archive);
       ArchiveSegment head = archive.requireHead();
       ArchiveCatalog needed = head.catalog().retaining(1, 0);
@@ -59,9 +65,9 @@ public final class ArchiveVerifier {
       }
       for (ArchiveCatalog.Base base : needed.bases()) {
         archive.base(base).verify(read -> {});
-        var unused = rangeFrom(archive, base, head);
+        restorable = rangeFrom(archive, base, head).to().auditSequence();
       }
-      return needed.end().auditSequence() < reached;
+      return needed.end().auditSequence() < reached || restorable < confirmed;
     } catch (BackupException e) {
       return !e.isOfStore();
     }

@@ -6,6 +6,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
@@ -162,10 +163,12 @@ public record BackupFiles(Folder folder) {
   }
 
   private BackupException unreadable(String file, IOException cause) {
+    // The message of a file system error may be no more than a path.
+    String reason = cause instanceof FileSystemException ? cause.toString() : cause.getMessage();
     return new BackupException(
         cause instanceof NoSuchFileException
             ? "the file " + name(file) + " is missing" + adviceIfParent(cause)
-            : "the file " + name(file) + " cannot be read: " + cause.getMessage(),
+            : "the file " + name(file) + " cannot be read: " + reason,
         cause);
   }
 
@@ -178,7 +181,10 @@ public record BackupFiles(Folder folder) {
         if (last != null && last.files().contains(MANIFEST)) {
           return ". " + folder + " is not a backup itself; name one in it, such as " + last;
         }
+        return ". " + folder + " holds neither a backup nor the log of an archive";
       }
+    } catch (NoSuchFileException e) {
+      return ". " + folder + " does not exist";
     } catch (IOException e) {
       missing.addSuppressed(e);
     }

@@ -107,7 +107,7 @@ public final class BackupCommands {
     } catch (BackupException e) {
       // An archive that has lost its whole log looks like a backup without a manifest.
       if (e.getCause() instanceof NoSuchFileException) {
-        VerifyArchiveCommand.withdrawMark(invocation, archive, e);
+        VerifyArchiveCommand.reportMissing(invocation, archive, e);
       }
       throw e;
     }

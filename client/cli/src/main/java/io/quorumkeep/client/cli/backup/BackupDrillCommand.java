@@ -5,7 +5,6 @@ import io.quorumkeep.backup.BackupArchive;
 import io.quorumkeep.backup.BackupDrill;
 import io.quorumkeep.backup.BackupException;
 import io.quorumkeep.backup.ObjectStore;
-import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.admin.Times;
 import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CliCommand;
@@ -17,11 +16,11 @@ import io.quorumkeep.client.recovery.RecoveryException;
 import io.quorumkeep.client.recovery.RecoveryKey;
 import io.quorumkeep.common.Feature;
 import io.quorumkeep.v1.DrillOutcome;
-import io.quorumkeep.v1.GetClusterStatusRequest;
 import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.RecordDrillRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,9 +73,8 @@ final class BackupDrillCommand {
     ObjectStore backup = BackupLocations.at(invocation.argument(0));
     RecoveryKey key = RecoveryKeyFlags.key(invocation);
     GetClusterStatusResponse cluster =
-        records
-            ? invocation.admin().getClusterStatus(GetClusterStatusRequest.getDefaultInstance())
-            : GetClusterStatusResponse.getDefaultInstance();
+        records ? status() : GetClusterStatusResponse.getDefaultInstance();
+    ArchiveMarks marks = new ArchiveMarks(invocation, new BackupArchive(backup), cluster);
     String clusterId = cluster.getClusterId();
     BackupDrill.Result result;
     try {
@@ -86,15 +84,19 @@ final class BackupDrillCommand {
               keys -> unseal(key, keys, cluster.getFeatureLevel()),
               parent,
               invocation::message);
+      marks.requireReached(result.clusterId(), result.auditSequence());
     } catch (BackupException | RecoveryException | IOException | UncheckedIOException e) {
-      invocation.message("error: the drill failed: " + e.getMessage());
+      // The message of a file system error may be no more than a path.
+      String findings =
+          e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
+      invocation.message("error: the drill failed: " + findings);
       boolean withdraws =
           Feature.DRILL_DAMAGE_REPORTS.isEnabledAt(cluster.getFeatureLevel())
               && e instanceof BackupException failure
               && !failure.isOfStore();
-      String findings = String.valueOf(e.getMessage());
       if (withdraws) {
-        recordDamage(findings, new BackupArchive(backup));
+        marks.ids().forEach(id -> record(DrillOutcome.DRILL_OUTCOME_FAILED, findings, id));
+        marks.explain();
       } else {
         record(DrillOutcome.DRILL_OUTCOME_FAILED, findings, "");
       }
@@ -120,14 +122,11 @@ final class BackupDrillCommand {
     return ExitCode.OK;
   }
 
-  private void recordDamage(String findings, BackupArchive archive) {
-    DamagedArchive damaged = new DamagedArchive(invocation, archive);
-    damaged.ids().forEach(id -> record(DrillOutcome.DRILL_OUTCOME_FAILED, findings, id));
+  private GetClusterStatusResponse status() {
     try {
-      boolean unused = damaged.warnIfStillCounted();
-    } catch (QuorumkeepException e) {
-      invocation.message(
-          "warning: it is unknown whether the cluster still counts it: " + e.getMessage());
+      return ArchiveMarks.status(invocation);
+    } catch (UsageException e) {
+      throw new UsageException(e.getMessage() + "; to drill offline, use --no-record", e);
     }
   }
 

@@ -11,11 +11,13 @@ import io.quorumkeep.client.cli.args.UsageException;
 import io.quorumkeep.client.cli.command.CommandContext;
 import io.quorumkeep.client.cli.io.ExitCode;
 import io.quorumkeep.v1.DrillOutcome;
+import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.RecordDrillRequest;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** {@code quorumkeep backup verify}, given a backup archive. */
 final class VerifyArchiveCommand {
@@ -26,16 +28,10 @@ final class VerifyArchiveCommand {
       throw new UsageException(
           "to test an archive with the recovery key, use 'quorumkeep backup drill'");
     }
-    ArchiveVerifier.Result result;
-    try {
-      result = ArchiveVerifier.verify(archive);
-    } catch (BackupException e) {
-      withdrawMark(invocation, archive, e);
-      throw e;
-    }
+    ArchiveVerifier.Result result = verify(invocation, archive);
     ArchiveCatalog catalog = result.head().catalog();
     List<ArchiveVerifier.Range> ranges = result.ranges();
-    ArchivePosition end = ranges.get(ranges.size() - 1).to();
+    ArchivePosition end = endOf(result);
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("clusterId", catalog.clusterId());
     values.put("cluster", catalog.bases().get(0).description().cluster());
@@ -66,31 +62,86 @@ final class VerifyArchiveCommand {
     return ExitCode.OK;
   }
 
+  private static ArchiveVerifier.Result verify(CommandContext invocation, BackupArchive archive)
+      throws IOException {
+    ArchiveMarks marks = marks(invocation, archive);
+    ArchiveVerifier.Result result;
+    try {
+      result = ArchiveVerifier.verify(archive);
+    } catch (BackupException e) {
+      if (marks != null && (!marks.isRegistered() || isEndDamaged(invocation, archive, marks))) {
+        withdraw(invocation, marks, e);
+      }
+      throw e;
+    }
+    if (marks != null) {
+      try {
+        marks.requireReached(result.head().catalog().clusterId(), endOf(result).auditSequence());
+      } catch (BackupException e) {
+        withdraw(invocation, marks, e);
+        throw e;
+      }
+    }
+    return result;
+  }
+
+  private static ArchivePosition endOf(ArchiveVerifier.Result result) {
+    return result.ranges().get(result.ranges().size() - 1).to();
+  }
+
+  /** Damage to older bases alone withdraws no mark. */
+  private static boolean isEndDamaged(
+      CommandContext invocation, BackupArchive archive, ArchiveMarks marks) {
+    try {
+      return ArchiveVerifier.isEndDamaged(archive, marks.confirmed());
+    } catch (IOException e) {
+      invocation.message("warning: the cluster may still count this archive: " + e.getMessage());
+      return false;
+    }
+  }
+
+  /** For a location with neither a backup nor an archive, where an archive may have been. */
+  static void reportMissing(CommandContext invocation, BackupArchive archive, BackupException why) {
+    ArchiveMarks marks = marks(invocation, archive);
+    if (marks != null) {
+      withdraw(invocation, marks, why);
+    }
+  }
+
+  /** Null without a cluster, which this command does not need. */
+  private static @Nullable ArchiveMarks marks(CommandContext invocation, BackupArchive archive) {
+    GetClusterStatusResponse cluster;
+    try {
+      cluster = ArchiveMarks.status(invocation);
+    } catch (RuntimeException e) {
+      // After a disaster, the settings may name lost nodes or lost certificates.
+      invocation.message("note: checking without the cluster: " + e.getMessage());
+      return null;
+    }
+    return new ArchiveMarks(invocation, archive, cluster);
+  }
+
   /**
    * A copy has the same ID, but its damage says nothing about the archive that the cluster counts.
    */
-  static void withdrawMark(
-      CommandContext invocation, BackupArchive archive, BackupException damage) {
+  private static void withdraw(
+      CommandContext invocation, ArchiveMarks marks, BackupException damage) {
+    RecordDrillRequest.Builder failure =
+        RecordDrillRequest.newBuilder()
+            .setExercise("backup verify")
+            .setOutcome(DrillOutcome.DRILL_OUTCOME_FAILED)
+            .setFindings(
+                BackupDrillCommand.line(
+                    String.valueOf(damage.getMessage()), BackupDrillCommand.MAX_FINDINGS));
     try {
-      DamagedArchive damaged = new DamagedArchive(invocation, archive);
-      if (damaged.isRegistered() && (!archive.exists() || ArchiveVerifier.isEndDamaged(archive))) {
-        RecordDrillRequest.Builder failure =
-            RecordDrillRequest.newBuilder()
-                .setExercise("backup verify")
-                .setOutcome(DrillOutcome.DRILL_OUTCOME_FAILED)
-                .setFindings(
-                    BackupDrillCommand.line(
-                        String.valueOf(damage.getMessage()), BackupDrillCommand.MAX_FINDINGS));
-        for (String id : damaged.ids()) {
+      if (marks.isRegistered()) {
+        for (String id : marks.ids()) {
           invocation.admin().recordDrill(failure.setDamagedArchiveId(id).build());
         }
-        if (!damaged.warnIfStillCounted()) {
-          invocation.message("The cluster does not count this archive until it has a new base.");
-        }
       }
-    } catch (QuorumkeepException | UsageException | IOException e) {
-      invocation.message(
-          "warning: the cluster may still count an archive at this location: " + e.getMessage());
+    } catch (QuorumkeepException e) {
+      invocation.message("warning: the failure was not recorded: " + e.getMessage());
     }
+    marks.explain();
   }
 }
