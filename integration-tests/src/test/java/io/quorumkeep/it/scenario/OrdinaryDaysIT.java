@@ -163,8 +163,13 @@ class OrdinaryDaysIT {
     try (Stream<Path> bases = Files.list(directory.resolve("live/bases"))) {
       Files.write(bases.findFirst().orElseThrow().resolve("state"), NONE);
     }
-    assertThat(refuse("backup verify @live --ca @lost"))
-        .contains("without the cluster", "/state was changed");
+    Path settings =
+        Files.writeString(
+            directory.resolve("lost.env"),
+            "QUORUMKEEP_NODES=%s\nQUORUMKEEP_CA=lost\nQUORUMKEEP_CERT=lost\nQUORUMKEEP_KEY=lost\n"
+                .formatted(cluster.addresses()));
+    assertThat(CommandRun.withSettings(settings, "backup", "verify", directory + "/live").output())
+        .contains("without the cluster", "lost does not exist", "/state was changed");
     assertThat(refuse("backup verify @live")).contains("does not count");
     assertThat(run("cluster status")).contains("DOES NOT COUNT");
   }

@@ -53,7 +53,8 @@ public final class BackupCommands {
                     "verify",
                     "Verifies the integrity of a backup. With the recovery key, also decrypts"
                         + " all of it.",
-                    "For a backup archive, checks that the log is continuous. Works offline.")
+                    "For a backup archive, checks that the log is continuous. Works offline.",
+                    "With a cluster, also checks that the archive holds all that it confirmed.")
                 .argument("BACKUP", BACKUP)
                 .does(BackupCommands::verify)),
         RecoveryKeyFlags.addTo(
