@@ -229,7 +229,7 @@ type OffsiteCopy struct {
 	ConfirmedSequence int64 `protobuf:"varint,3,opt,name=confirmed_sequence,json=confirmedSequence,proto3" json:"confirmed_sequence,omitempty"`
 	// Absent if it has confirmed nothing.
 	ConfirmTime *timestamppb.Timestamp `protobuf:"bytes,4,opt,name=confirm_time,json=confirmTime,proto3" json:"confirm_time,omitempty"`
-	// The epochs whose secrets it holds.
+	// The epochs whose secrets it holds. Empty if that is unknown, as for a damaged archive.
 	Epochs []int32 `protobuf:"varint,5,rep,packed,name=epochs,proto3" json:"epochs,omitempty"`
 	// Where an archive is, as its follower says. Empty below feature level 16.
 	Location string `protobuf:"bytes,6,opt,name=location,proto3" json:"location,omitempty"`
@@ -240,9 +240,12 @@ type OffsiteCopy struct {
 	// Why the archive does not count until it has a new base; empty if it does.
 	Problem string `protobuf:"bytes,9,opt,name=problem,proto3" json:"problem,omitempty"`
 	// The ID with which an archive has registered. Empty from a node older than 0.5.
-	ArchiveId     string `protobuf:"bytes,10,opt,name=archive_id,json=archiveId,proto3" json:"archive_id,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	ArchiveId string `protobuf:"bytes,10,opt,name=archive_id,json=archiveId,proto3" json:"archive_id,omitempty"`
+	// The last audit record that an archive has ever claimed to hold. It stays when the mark is
+	// withdrawn. 0 below feature level 17.
+	HighestSequence int64 `protobuf:"varint,11,opt,name=highest_sequence,json=highestSequence,proto3" json:"highest_sequence,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *OffsiteCopy) Reset() {
@@ -343,6 +346,13 @@ func (x *OffsiteCopy) GetArchiveId() string {
 		return x.ArchiveId
 	}
 	return ""
+}
+
+func (x *OffsiteCopy) GetHighestSequence() int64 {
+	if x != nil {
+		return x.HighestSequence
+	}
+	return 0
 }
 
 type SetOffsitePolicyRequest struct {
@@ -1015,7 +1025,7 @@ const file_quorumkeep_v1_offsite_service_proto_rawDesc = "" +
 	"\x15depends_on_local_disk\x18\x0f \x01(\bR\x12dependsOnLocalDisk\x122\n" +
 	"\bkey_loss\x18\x10 \x01(\v2\x17.quorumkeep.v1.SiteLossR\akeyLoss\x128\n" +
 	"\vchange_loss\x18\x11 \x01(\v2\x17.quorumkeep.v1.SiteLossR\n" +
-	"changeLoss\"\xdd\x02\n" +
+	"changeLoss\"\x88\x03\n" +
 	"\vOffsiteCopy\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1b\n" +
 	"\tin_policy\x18\x02 \x01(\bR\binPolicy\x12-\n" +
@@ -1029,7 +1039,8 @@ const file_quorumkeep_v1_offsite_service_proto_rawDesc = "" +
 	"\aproblem\x18\t \x01(\tR\aproblem\x12\x1d\n" +
 	"\n" +
 	"archive_id\x18\n" +
-	" \x01(\tR\tarchiveId\"\xb9\x01\n" +
+	" \x01(\tR\tarchiveId\x12)\n" +
+	"\x10highest_sequence\x18\v \x01(\x03R\x0fhighestSequence\"\xb9\x01\n" +
 	"\x17SetOffsitePolicyRequest\x12\x16\n" +
 	"\x06copies\x18\x01 \x03(\tR\x06copies\x12'\n" +
 	"\x0frequired_copies\x18\x02 \x01(\x05R\x0erequiredCopies\x12\x1c\n" +

@@ -51,7 +51,7 @@ class OffsiteStatus(_message.Message):
     def __init__(self, copies: _Optional[_Iterable[_Union[OffsiteCopy, _Mapping]]] = ..., required_copies: _Optional[int] = ..., confirmed_sequence: _Optional[int] = ..., confirm_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., unconfirmed_records: _Optional[int] = ..., unconfirmed_changes: bool = ..., waiting_versions: _Optional[int] = ..., waived_versions: _Optional[int] = ..., unconfirmed_older_versions: bool = ..., waiver_end_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_backup_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_drill_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., removed_recovery_keys: _Optional[_Iterable[str]] = ..., depends_on_local_disk: bool = ..., key_loss: _Optional[_Union[SiteLoss, _Mapping]] = ..., change_loss: _Optional[_Union[SiteLoss, _Mapping]] = ...) -> None: ...
 
 class OffsiteCopy(_message.Message):
-    __slots__ = ("name", "in_policy", "confirmed_sequence", "confirm_time", "epochs", "location", "local_disk", "recovery_keys", "problem", "archive_id")
+    __slots__ = ("name", "in_policy", "confirmed_sequence", "confirm_time", "epochs", "location", "local_disk", "recovery_keys", "problem", "archive_id", "highest_sequence")
     NAME_FIELD_NUMBER: _ClassVar[int]
     IN_POLICY_FIELD_NUMBER: _ClassVar[int]
     CONFIRMED_SEQUENCE_FIELD_NUMBER: _ClassVar[int]
@@ -62,6 +62,7 @@ class OffsiteCopy(_message.Message):
     RECOVERY_KEYS_FIELD_NUMBER: _ClassVar[int]
     PROBLEM_FIELD_NUMBER: _ClassVar[int]
     ARCHIVE_ID_FIELD_NUMBER: _ClassVar[int]
+    HIGHEST_SEQUENCE_FIELD_NUMBER: _ClassVar[int]
     name: str
     in_policy: bool
     confirmed_sequence: int
@@ -72,7 +73,8 @@ class OffsiteCopy(_message.Message):
     recovery_keys: _containers.RepeatedScalarFieldContainer[str]
     problem: str
     archive_id: str
-    def __init__(self, name: _Optional[str] = ..., in_policy: bool = ..., confirmed_sequence: _Optional[int] = ..., confirm_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., epochs: _Optional[_Iterable[int]] = ..., location: _Optional[str] = ..., local_disk: bool = ..., recovery_keys: _Optional[_Iterable[str]] = ..., problem: _Optional[str] = ..., archive_id: _Optional[str] = ...) -> None: ...
+    highest_sequence: int
+    def __init__(self, name: _Optional[str] = ..., in_policy: bool = ..., confirmed_sequence: _Optional[int] = ..., confirm_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., epochs: _Optional[_Iterable[int]] = ..., location: _Optional[str] = ..., local_disk: bool = ..., recovery_keys: _Optional[_Iterable[str]] = ..., problem: _Optional[str] = ..., archive_id: _Optional[str] = ..., highest_sequence: _Optional[int] = ...) -> None: ...
 
 class SetOffsitePolicyRequest(_message.Message):
     __slots__ = ("copies", "required_copies", "reason", "proposal", "request_id")

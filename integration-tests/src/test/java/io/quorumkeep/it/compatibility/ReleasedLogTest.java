@@ -32,6 +32,7 @@ class ReleasedLogTest {
           "quorumkeep.log.v1.ArchiveReport.recovery_keys",
           "quorumkeep.log.v1.ArchiveReport.min_base_index",
           "quorumkeep.log.v1.ArchiveReport.base_checked",
+          "quorumkeep.log.v1.ArchiveReport.highest_sequence",
           // An event has a proposal or a credential as it was created. Only their rows get these
           // later.
           "quorumkeep.log.v1.Proposal.approvals",

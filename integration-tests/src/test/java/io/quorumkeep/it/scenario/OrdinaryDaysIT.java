@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorumkeep.audit.VerifierKey;
+import io.quorumkeep.backup.BackupArchive;
+import io.quorumkeep.backup.DirectoryFolder;
 import io.quorumkeep.client.QuorumkeepClient;
 import io.quorumkeep.dev.cluster.ClusterOptions;
 import io.quorumkeep.dev.cluster.CommandRun;
@@ -229,13 +231,84 @@ class OrdinaryDaysIT {
     assertThat(refuse(check + "link")).contains("rolled back", "does not count archives/live");
     assertThat(countedArchives()).containsExactly("archives/cut");
     assertThat(refuse(check + "cut")).contains("does not count archives/cut");
+    assertThat(refuse(check + "live")).as("a second check").contains("rolled back");
+    Files.move(directory.resolve("live"), directory.resolve("snapshot"));
+    Files.move(directory.resolve("lost"), directory.resolve("live"));
+    run(check + "live");
+  }
+
+  @Test
+  void givenErasedKey_whenItsArchiveIsFoundRolledBack_thenItIsNamedUntilItHasANewBase()
+      throws Exception {
+    cluster.addClient("second");
+    run(
+        "grant create second --role approver --resource * --principal "
+            + LocalCluster.principal("second"));
+    run("key create pay/card");
+    follow("live");
+    copy("live", "snapshot");
+    destroy("pay/card");
+    run("erasure finalize --yes");
+    followUntilErased();
+    Files.move(directory.resolve("live"), directory.resolve("lost"));
+    Files.move(directory.resolve("snapshot"), directory.resolve("live"));
+
+    assertThat(refuse("backup verify @live")).contains("rolled back");
+
+    assertThat(refuse("erasure check pay/card")).contains("It may be in archives/live");
+    followUntilErased();
+    assertThat(
+            new BackupArchive(new DirectoryFolder(directory.resolve("live")))
+                .requireHead()
+                .catalog()
+                .oldestEpoch())
+        .isEqualTo(2);
+  }
+
+  private void followUntilErased() throws IOException {
+    ContinuousBackup backup = new ContinuousBackup(cluster, directory + "/live", ROOM, "live");
+    try {
+      awaitOutput("erasure check pay/card", "covers the key");
+    } finally {
+      backup.close();
+    }
+  }
+
+  @Test
+  void givenSoundArchives_whenOtherThingsFailOrTakeTheirPlace_thenTheyStillCount()
+      throws Exception {
+    follow("first", "disk");
+    Files.move(directory.resolve("disk"), directory.resolve("first"));
+    run("key create pay/card");
+    follow("second", "disk");
+    Files.move(directory.resolve("disk"), directory.resolve("second"));
+    Files.move(directory.resolve("first"), directory.resolve("disk"));
+    copy("disk", "replica");
+    Files.move(directory.resolve("replica/bases"), directory.resolve("bases"));
+    // A directory can be made here, but the paths of the store's files exceed the limit of Linux.
+    Path deep = directory;
+    while (deep.toString().length() < 4_045) {
+      deep = deep.resolve("d".repeat(Math.min(200, 4_045 - deep.toString().length())));
+    }
+    String drill = "backup drill @disk --recovery-key " + cluster.recoveryKey();
+
+    assertThat(run("backup verify @disk")).doesNotContain("warning");
+    assertThat(refuse("backup verify @replica")).contains("still counts");
+    assertThat(refuse(drill + " --temp-dir " + Files.createDirectories(deep)))
+        .contains("the temporary store failed");
+
+    assertThat(countedArchives()).containsExactly("archives/first", "archives/second");
   }
 
   /** Runs an archiver until it has confirmed all that has happened so far. */
   private void follow(String name) throws IOException {
+    follow(name, name);
+  }
+
+  private void follow(String name, String folder) throws IOException {
     long last = status().getAuditSequence();
     ContinuousBackup backup =
-        new ContinuousBackup(cluster, directory.resolve(name).toString(), ROOM, name);
+        new ContinuousBackup(cluster, directory.resolve(folder).toString(), ROOM, name);
     try {
       await()
           .atMost(ChaosInvariants.TIMEOUT)

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ArchivePrunerTest {
   private static final String CLUSTER = "6f1f6a3e-9f5e-4f0e-8d6b-0a3c1c5a7e11";
   private static final String DIGEST = "0".repeat(64);
-  private static final Duration GRACE = Duration.ofSeconds(5);
+  private static final Duration GRACE =
+      new Archiver.Settings("main", "id", Duration.ofDays(1), 1).writeGrace();
 
   private final Set<String> locked = new HashSet<>();
   private final List<String> log = new ArrayList<>();

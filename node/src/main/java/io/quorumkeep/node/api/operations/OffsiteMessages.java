@@ -52,6 +52,7 @@ final class OffsiteMessages {
               .setConfirmedSequence(mark.sequence())
               .addAllEpochs(mark.epochs())
               .setArchiveId(mark.archiveId())
+              .setHighestSequence(mark.archive().highestSequence())
               .setLocation(mark.archive().location())
               .setLocalDisk(mark.archive().localDisk())
               .addAllRecoveryKeys(mark.archive().recoveryKeys())

@@ -178,7 +178,8 @@ public final class OffsiteOperations {
               .map(key -> RequestFieldParser.text("recovery_keys", key, RecoveryKeyName.MAX_LENGTH))
               .toList(),
           request.getNextBaseIndex(),
-          request.getBaseChecked());
+          request.getBaseChecked(),
+          /* highestSequence= */ 0);
     }
 
     private static Digest head(ConfirmOffsiteRequest request) {

@@ -15,6 +15,8 @@ import java.util.Optional;
  *     name is reused, when an archiver announces a base for other recovery keys, and when an
  *     archive registers again
  * @param baseChecked whether the archiver has checked the size of that base, and rereads it
+ * @param highestSequence the last audit record that the archive has ever claimed to hold. The log
+ *     keeps it when the mark is withdrawn, so that a rolled-back archive fails every check
  */
 public record ArchiveReport(
     String location,
@@ -22,15 +24,29 @@ public record ArchiveReport(
     long baseIndex,
     List<String> recoveryKeys,
     long minBaseIndex,
-    boolean baseChecked) {
-  public static final ArchiveReport NONE = new ArchiveReport("", false, 0, List.of(), 0, false);
+    boolean baseChecked,
+    long highestSequence) {
+  public static final ArchiveReport NONE = new ArchiveReport("", false, 0, List.of(), 0, false, 0);
 
   public ArchiveReport {
     recoveryKeys = recoveryKeys.stream().distinct().sorted().toList();
   }
 
   public ArchiveReport withMinBaseIndex(long index) {
-    return new ArchiveReport(location, localDisk, baseIndex, recoveryKeys, index, baseChecked);
+    return new ArchiveReport(
+        location, localDisk, baseIndex, recoveryKeys, index, baseChecked, highestSequence);
+  }
+
+  /** After the archive has claimed to hold this audit record. */
+  public ArchiveReport reaching(long sequence) {
+    long highest = Math.max(highestSequence, sequence);
+    return new ArchiveReport(
+        location, localDisk, baseIndex, recoveryKeys, minBaseIndex, baseChecked, highest);
+  }
+
+  /** Whether the archiver has yet to name a base that counts. One of 0.3 never will. */
+  public boolean awaitsNewBase() {
+    return baseIndex < minBaseIndex && (baseIndex > 0 || !isFromOldArchiver());
   }
 
   /** Only an archiver of 0.3 reports no location. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param sequence the last audit record that it holds together with the epoch secrets
  * @param index the log index of that state
  * @param confirmedAt log time; null if it has confirmed nothing
- * @param epochs whose secrets it holds
+ * @param epochs whose secrets it holds; empty if that is unknown
  * @param offer the fingerprint of the next epoch's secret, if a listener holds it; else empty
  * @param principal who reports for an archive; empty for a listener, and at lower feature levels
  * @param archive {@link ArchiveReport#NONE} for a listener
@@ -53,7 +53,7 @@ public record OffsiteMark(
     return copy.startsWith(OffsitePolicy.ARCHIVES);
   }
 
-  /** An archive that has reported no epoch is writing its first base, which may hold any. */
+  /** An archive without known epochs is writing its first base or is damaged, and may hold any. */
   public boolean mayHoldEpochBefore(int epoch) {
     return epochs.isEmpty() || epochs.get(0) < epoch;
   }
@@ -65,6 +65,15 @@ public record OffsiteMark(
 
   public OffsiteMark withdrawn() {
     return at(0, 0, null);
+  }
+
+  /**
+   * A damaged archive may have been rolled back, and then it has secrets again that it had
+   * destroyed.
+   */
+  public OffsiteMark withUnknownEpochs() {
+    return new OffsiteMark(
+        copy, archiveId, sequence, index, confirmedAt, List.of(), offer, principal, archive);
   }
 
   /** No base before this log index counts from now on. */

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -213,13 +214,20 @@ public record OffsiteState(
 
   /** After a drill, in log entry {@code index}, has found an archive damaged. */
   public OffsiteState damaged(String archiveId, long index) {
+    return changing(archiveId, mark -> mark.withdrawn().requiringBase(index));
+  }
+
+  /** Remembers how far an archive was, and no longer relies on the epochs that it has reported. */
+  public OffsiteState mayBeRolledBack(String archiveId) {
+    return changing(
+        archiveId, mark -> mark.with(mark.archive().reaching(mark.sequence())).withUnknownEpochs());
+  }
+
+  /** Changes the archive under all of its names. */
+  private OffsiteState changing(String archiveId, UnaryOperator<OffsiteMark> change) {
     return with(
         marks.stream()
-            .map(
-                mark ->
-                    mark.archiveId().equals(archiveId)
-                        ? mark.withdrawn().requiringBase(index)
-                        : mark)
+            .map(mark -> mark.archiveId().equals(archiveId) ? change.apply(mark) : mark)
             .toList(),
         backlog);
   }
@@ -227,13 +235,8 @@ public record OffsiteState(
   /** After an archiver has withdrawn bases, which then count under no name of the archive. */
   public OffsiteState withoutBasesOf(OffsiteMark report) {
     long index = report.archive().minBaseIndex();
-    List<OffsiteMark> all =
-        marks.stream()
-            .map(
-                mark ->
-                    mark.archiveId().equals(report.archiveId()) ? mark.requiringBase(index) : mark)
-            .toList();
-    return with(all, backlog).withdrawing(this::hasProblem);
+    return changing(report.archiveId(), mark -> mark.requiringBase(index))
+        .withdrawing(this::hasProblem);
   }
 
   /** Whether too few copies would have all confirmed changes without those on local disks. */

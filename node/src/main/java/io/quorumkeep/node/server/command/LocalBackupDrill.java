@@ -39,7 +39,13 @@ public final class LocalBackupDrill implements BackupDrill {
       long versions = new RestoredKeys(store, secrets).openAll();
       ClusterFacts facts = new StateReader(store).cluster();
       return new Result(facts.clusterId(), facts.logTime(), facts.auditHead().sequence(), versions);
-    } catch (StoreException | IllegalStateException | ReplicaFaultException e) {
+    } catch (StoreException e) {
+      // A full scratch disk says nothing about the backup, so it must not withdraw a mark.
+      throw new IOException(
+          "the temporary store failed, so the backup is unchecked; choose another --temp-dir: "
+              + e.getMessage(),
+          e);
+    } catch (IllegalStateException | ReplicaFaultException e) {
       throw new BackupException("the state cannot be restored: " + e.getMessage(), e);
     }
   }

@@ -220,12 +220,23 @@ record OffsiteHandler(
     writes.offsite().confirm(report);
   }
 
-  /** An archiver that names no base may still have the one that was found damaged. */
+  /**
+   * An archiver that names no base may still have the one that was found damaged. And until it has
+   * replaced such a base, it may report the epochs that it remembers from before a rollback.
+   */
   private OffsiteMark asCounted(OffsiteCommand.Confirm confirm, OffsiteMark known) {
     ArchiveReport archive =
         confirm.report().archive().withMinBaseIndex(minBaseIndex(confirm, known));
     OffsiteMark report = confirm.report().reportedBy(principal).with(archive);
-    return checksBases() && archive.omitsRequiredBase() ? report.withdrawn() : report;
+    if (!checksBases()) {
+      return report;
+    }
+    long highest = Math.max(known.archive().highestSequence(), known.sequence());
+    report = report.with(archive.reaching(Math.max(highest, report.sequence())));
+    if (confirm.withdraws() || archive.awaitsNewBase()) {
+      report = report.withUnknownEpochs();
+    }
+    return archive.omitsRequiredBase() ? report.withdrawn() : report;
   }
 
   /** The log index below which no base of the archive counts after this confirmation. */

@@ -96,6 +96,9 @@ final class OffsiteRows {
             .map(Detail::value)
             .toList();
     for (String archiveId : damaged) {
+      if (Feature.CHECKED_BASES.isEnabledAt(state.featureLevel())) {
+        state.put(state.offsite().mayBeRolledBack(archiveId));
+      }
       state.put(state.offsite().damaged(archiveId, index));
       changed();
     }

@@ -188,7 +188,8 @@ class AllClearTest {
                     1,
                     List.of("1"),
                     0,
-                    !flaw.equals("unchecked base")));
+                    !flaw.equals("unchecked base"),
+                    0));
     return new OffsiteState(
         OffsitePolicy.parse(policy),
         flaw.startsWith("no mark") ? List.of() : List.of(mark),

@@ -483,7 +483,8 @@ class ProductionCheckTest {
     @Override
     public OffsiteState offsite() {
       ArchiveReport archive =
-          new ArchiveReport("somewhere", isArchiveLocal, 1, List.of(), minBaseIndex, isBaseChecked);
+          new ArchiveReport(
+              "somewhere", isArchiveLocal, 1, List.of(), minBaseIndex, isBaseChecked, 0);
       OffsiteMark mark =
           new OffsiteMark("archives/main", "id", 1, 1, confirmedAt, List.of(1), "", "", archive);
       return new OffsiteState(

@@ -348,6 +348,15 @@ class OffsiteInLogTest extends RestoreFixture {
   }
 
   @Test
+  void givenLevel16_whenAnArchiveIsDrilled_thenItsMarkIsWhat04WouldStore() {
+    after("drill");
+
+    OffsiteMark mark = restored.state().offsite().mark("archives/main");
+    assertThat(mark.epochs()).containsExactly(1);
+    assertThat(mark.archive().highestSequence()).isZero();
+  }
+
+  @Test
   void givenLevel16_whenAnArchiveIsDrilledAndForgotten_thenTheStateHasNothingThat04Lacks() {
     after("drill forget erase");
 
@@ -497,6 +506,44 @@ class OffsiteInLogTest extends RestoreFixture {
         .extracting(Attestation::member)
         .containsExactly("n1", "archives/main");
     assertThatCode(() -> EventReplay.check(restored.store)).doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"drill", "drill and a stale archiver", "archiver"})
+  void givenArchiveThatHasAttested_whenItIsFoundDamaged_thenTheErasureWaitsForItsNewBase(
+      String by) {
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+    rewrap();
+    accept(confirm(report(2).setBaseIndex(1)));
+    long reached = restored.state().offsite().confirmedSequence();
+    accept(
+        by.equals("archiver")
+            ? confirm(report(2).clearAuditSequence().clearChainHead().setDamaged(true))
+            : failedDrill());
+    assertThat(restored.state().offsite().mark("archives/main").archive().highestSequence())
+        .isPositive()
+        .isEqualTo(reached);
+    if (by.contains("stale")) {
+      accept(confirm(report(2).setBaseIndex(1)));
+    }
+
+    attest();
+
+    assertThat(restored.state().certificates(0, 1)).isEmpty();
+    accept(confirm(withNewBase(report(2))));
+    assertThat(restored.state().certificates(0, 1)).hasSize(1);
+  }
+
+  @Test
+  void givenArchiveThatWasLastConfirmedAtLevel16_whenADrillFails_thenItsMarkIsRemembered() {
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+    long reached = restored.state().offsite().confirmedSequence();
+
+    accept(failedDrill());
+
+    assertThat(restored.state().offsite().mark("archives/main").archive().highestSequence())
+        .isPositive()
+        .isEqualTo(reached);
   }
 
   @Test
@@ -704,12 +751,20 @@ class OffsiteInLogTest extends RestoreFixture {
   }
 
   private void eraseOnMembers() {
+    rewrap();
+    attest();
+  }
+
+  private void rewrap() {
     distribute();
     WrappedMaterial old = Requests.material(1);
     RewrapItem item = new RewrapItem(KEY, 1, 1, RewrapItem.endOf(old), old.blob());
     accept(step(new ErasureCommand.TurnEpoch(2)));
     accept(step(new ErasureCommand.RewrapMaterials(2, List.of(item))));
     accept(step(new ErasureCommand.CompleteRewrap(2)));
+  }
+
+  private void attest() {
     accept(step(new ErasureCommand.AttestErasure(2, "n1", 1_000, 3)));
   }
 

@@ -17,7 +17,8 @@ import java.util.List;
  * What the cluster expects of an archive that is being checked.
  *
  * <p>A copy has the ID of its original, and an archive can lose its ID with its data. So the marks
- * that belong to an archive are those that were registered from its location.
+ * that belong to an archive are those that were registered from its location. Only if several
+ * archives take turns there, as removable disks do, does the ID tell them apart.
  */
 final class ArchiveMarks {
   private static final int MAX_ID_LENGTH = 64;
@@ -53,13 +54,18 @@ final class ArchiveMarks {
     return archives(cluster).stream().anyMatch(this::isHere);
   }
 
-  /** The last audit record that was confirmed from this location; 0 if none counts. */
+  /** The last audit record that was confirmed from this location; 0 if there is none. */
   long confirmed() {
     return archives(cluster).stream()
-        .filter(this::isHere)
-        .mapToLong(OffsiteCopy::getConfirmedSequence)
+        .filter(this::isOwn)
+        .mapToLong(ArchiveMarks::reached)
         .max()
         .orElse(0);
+  }
+
+  /** A withdrawn mark is 0, but a second check must find the same loss as the first. */
+  private static long reached(OffsiteCopy copy) {
+    return Math.max(copy.getConfirmedSequence(), copy.getHighestSequence());
   }
 
   /**
@@ -79,16 +85,15 @@ final class ArchiveMarks {
               + ", so it was rolled back or has lost its last segments");
     }
     for (OffsiteCopy copy : archives(cluster)) {
-      if (isHere(copy) && !copy.getArchiveId().isEmpty() && !hasStoredId(copy)) {
+      if (isOwn(copy) && !copy.getArchiveId().isEmpty() && !hasStoredId(copy)) {
         invocation.message(
             ("warning: " + copy.getName() + " was registered from here with another ID. If it is")
                 + (" this archive, write " + copy.getArchiveId() + " to its file 'id', without a")
                 + " newline. Otherwise run 'quorumkeep offsite forget' for it");
-      } else if (hasStoredId(copy) && end < copy.getConfirmedSequence()) {
+      } else if (hasStoredId(copy) && end < reached(copy)) {
         invocation.message(
             ("warning: " + describe(copy) + " has the same ID, and has confirmed audit record ")
-                + (copy.getConfirmedSequence()
-                    + ". Unless this is an older copy, it has lost data"));
+                + (reached(copy) + ". Unless this is an older copy, it has lost data"));
       }
     }
   }
@@ -97,7 +102,7 @@ final class ArchiveMarks {
   List<String> ids() {
     List<String> registered =
         archives(cluster).stream()
-            .filter(copy -> isHere(copy) || hasStoredId(copy))
+            .filter(copy -> isOwn(copy) || hasStoredId(copy))
             .map(OffsiteCopy::getArchiveId)
             .filter(id -> !id.isEmpty())
             .distinct()
@@ -110,7 +115,7 @@ final class ArchiveMarks {
     try {
       List<OffsiteCopy> related =
           archives(status(invocation)).stream()
-              .filter(copy -> isHere(copy) || hasStoredId(copy) || mayBeHere(copy))
+              .filter(copy -> isOwn(copy) || hasStoredId(copy) || mayBeHere(copy))
               .toList();
       related.forEach(copy -> invocation.message(explain(copy)));
       if (related.isEmpty()) {
@@ -133,6 +138,12 @@ final class ArchiveMarks {
 
   private static String describe(OffsiteCopy copy) {
     return copy.getName() + (copy.getLocation().isEmpty() ? "" : " at " + copy.getLocation());
+  }
+
+  private boolean isOwn(OffsiteCopy copy) {
+    return isHere(copy)
+        && (hasStoredId(copy)
+            || archives(cluster).stream().noneMatch(other -> isHere(other) && hasStoredId(other)));
   }
 
   private boolean isHere(OffsiteCopy copy) {

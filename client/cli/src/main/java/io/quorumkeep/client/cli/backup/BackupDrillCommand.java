@@ -95,8 +95,11 @@ final class BackupDrillCommand {
               && e instanceof BackupException failure
               && !failure.isOfStore();
       if (withdraws) {
-        marks.ids().forEach(id -> record(DrillOutcome.DRILL_OUTCOME_FAILED, findings, id));
-        marks.explain();
+        try {
+          marks.ids().forEach(id -> record(DrillOutcome.DRILL_OUTCOME_FAILED, findings, id));
+        } finally {
+          marks.explain();
+        }
       } else {
         record(DrillOutcome.DRILL_OUTCOME_FAILED, findings, "");
       }

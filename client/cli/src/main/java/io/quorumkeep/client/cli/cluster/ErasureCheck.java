@@ -4,9 +4,11 @@ package io.quorumkeep.client.cli.cluster;
 import com.google.protobuf.Timestamp;
 import io.quorumkeep.v1.ArchiveImage;
 import io.quorumkeep.v1.ErasureCertificate;
+import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyEvent;
 import io.quorumkeep.v1.KeyState;
+import io.quorumkeep.v1.OffsiteCopy;
 import io.quorumkeep.v1.Restore;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +24,7 @@ record ErasureCheck(
     List<KeyEvent> history,
     List<ArchiveImage> escrowCopies,
     List<ErasureCertificate> certificates,
-    List<Restore> restores) {
+    GetClusterStatusResponse cluster) {
   static final String CHECKED =
       "Checked: the key, its escrow copies, all members, registered archives, and former clusters.";
 
@@ -62,7 +64,14 @@ record ErasureCheck(
         .flatMap(each -> each.getForgottenArchivesList().stream())
         .distinct()
         .forEach(name -> places.add("the forgotten " + name + ": make sure that it is deleted"));
-    restores.stream()
+    cluster.getOffsite().getCopiesList().stream()
+        .filter(this::mayHaveErasedSecret)
+        .forEach(
+            each ->
+                places.add(
+                    (each.getName() + ", which is not known to lack the erased secret: run 'backup")
+                        + " follow' until it has a new base"));
+    cluster.getRestoresList().stream()
         .filter(each -> mayHaveOutlived(each))
         .forEach(
             each ->
@@ -74,6 +83,16 @@ record ErasureCheck(
                             : ": delete them, and run 'cluster accept-loss"
                                 + " --deleted-cluster ID'")));
     return places;
+  }
+
+  /** An archive can be rolled back after it has attested, or be registered with an old base. */
+  private boolean mayHaveErasedSecret(OffsiteCopy copy) {
+    boolean isRegisteredArchive =
+        copy.getName().startsWith("archives/")
+            && (!copy.getArchiveId().isEmpty() || copy.getEpochsCount() > 0);
+    int oldest = copy.getEpochsList().stream().min(Comparator.naturalOrder()).orElse(0);
+    return isRegisteredArchive
+        && certificate().filter(each -> oldest <= each.getEpoch()).isPresent();
   }
 
   private boolean mayHaveOutlived(Restore restore) {

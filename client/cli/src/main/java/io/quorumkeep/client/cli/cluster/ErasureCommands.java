@@ -139,7 +139,7 @@ public final class ErasureCommands {
         history,
         copies,
         certificates,
-        admin.getClusterStatus(GetClusterStatusRequest.getDefaultInstance()).getRestoresList());
+        admin.getClusterStatus(GetClusterStatusRequest.getDefaultInstance()));
   }
 
   private static <P, T> List<T> allPages(

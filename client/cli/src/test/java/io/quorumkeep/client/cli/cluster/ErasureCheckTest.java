@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Timestamp;
 import io.quorumkeep.v1.ArchiveImage;
 import io.quorumkeep.v1.ErasureCertificate;
+import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.Key;
 import io.quorumkeep.v1.KeyEvent;
 import io.quorumkeep.v1.KeyState;
+import io.quorumkeep.v1.OffsiteStatus;
 import io.quorumkeep.v1.Restore;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,21 @@ class ErasureCheckTest {
   private final List<ArchiveImage> copies = new ArrayList<>();
   private final List<ErasureCertificate> certificates = new ArrayList<>();
   private final List<Restore> restores = new ArrayList<>();
+  private final OffsiteStatus.Builder offsite = OffsiteStatus.newBuilder();
+
+  @Test
+  void givenCertificate_whenAnArchiveIsNotKnownToLackItsEpoch_thenThatArchiveIsNamed() {
+    certificates.add(turnedAt(21).setEpoch(2).build());
+    offsite.addCopiesBuilder().setName("archives/sound").setArchiveId("a").addEpochs(3);
+    offsite.addCopiesBuilder().setName("archives/damaged").setArchiveId("b");
+    offsite.addCopiesBuilder().setName("archives/old").addEpochs(2).addEpochs(3);
+    offsite.addCopiesBuilder().setName("archives/only-in-the-policy");
+    offsite.addCopiesBuilder().setName("listeners/n4").addEpochs(2);
+
+    assertThat(places())
+        .map(place -> place.substring(0, place.indexOf(',')))
+        .containsExactly("archives/damaged", "archives/old");
+  }
 
   @Test
   void givenErasureThatDidNotTurnAfterTheLastDeletion_whenChecked_thenOldFilesAreNamed() {
@@ -91,7 +108,9 @@ class ErasureCheckTest {
   }
 
   private List<String> places() {
-    return new ErasureCheck(key.build(), history, copies, certificates, restores).places();
+    GetClusterStatusResponse cluster =
+        GetClusterStatusResponse.newBuilder().addAllRestores(restores).setOffsite(offsite).build();
+    return new ErasureCheck(key.build(), history, copies, certificates, cluster).places();
   }
 
   private ErasureCertificate.Builder turnedAt(long time) {
