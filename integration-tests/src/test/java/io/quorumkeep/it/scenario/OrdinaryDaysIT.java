@@ -240,16 +240,7 @@ class OrdinaryDaysIT {
   @Test
   void givenErasedKey_whenItsArchiveIsFoundRolledBack_thenItIsNamedUntilItHasANewBase()
       throws Exception {
-    cluster.addClient("second");
-    run(
-        "grant create second --role approver --resource * --principal "
-            + LocalCluster.principal("second"));
-    run("key create pay/card");
-    follow("live");
-    copy("live", "snapshot");
-    destroy("pay/card");
-    run("erasure finalize --yes");
-    followUntilErased();
+    eraseAfterSnapshot();
     Files.move(directory.resolve("live"), directory.resolve("lost"));
     Files.move(directory.resolve("snapshot"), directory.resolve("live"));
 
@@ -263,6 +254,41 @@ class OrdinaryDaysIT {
                 .catalog()
                 .oldestEpoch())
         .isEqualTo(2);
+  }
+
+  /** An archiver that runs during a rollback writes its catalog on top of the old bases. */
+  @Test
+  void givenOldBaseUnderANewCatalog_whenItCannotBeDeleted_thenANewBaseDoesNotClearTheArchive()
+      throws Exception {
+    eraseAfterSnapshot();
+    Path bases = directory.resolve("live/bases");
+    Files.move(bases, directory.resolve("lost"));
+    Files.move(directory.resolve("snapshot/bases"), bases);
+    Path obstacle;
+    try (Stream<Path> old = Files.list(bases)) {
+      obstacle = Files.createDirectory(old.findFirst().orElseThrow().resolve("obstacle"));
+    }
+    assertThat(refuse("backup verify @live")).contains("does not count");
+
+    follow("live");
+
+    assertThat(refuse("erasure check pay/card")).contains("It may be in archives/live");
+    Files.delete(obstacle);
+    followUntilErased();
+    assertThat(obstacle.getParent()).doesNotExist();
+  }
+
+  private void eraseAfterSnapshot() throws IOException, InterruptedException {
+    cluster.addClient("second");
+    run(
+        "grant create second --role approver --resource * --principal "
+            + LocalCluster.principal("second"));
+    run("key create pay/card");
+    follow("live");
+    copy("live", "snapshot");
+    destroy("pay/card");
+    run("erasure finalize --yes");
+    followUntilErased();
   }
 
   private void followUntilErased() throws IOException {

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
  * destroyed only after a pass that began a grace period later.
  */
 final class ArchivePruner {
+  private static final int FIRST_EPOCH = 1;
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
   /** Catches what another archiver wrote late. */
@@ -59,9 +60,33 @@ final class ArchivePruner {
     this.segments = new ArchiverTask<>("delete old segments", MAX_BACKOFF, ports);
   }
 
-  /** The store holds no secret of an earlier epoch; 0 if that was not checked yet. */
+  /** The store holds no secret of an earlier epoch; 0 if no pass says so for the present bases. */
   int oldestEpoch() {
     return oldestEpoch;
+  }
+
+  /** A pass says nothing about a later rollback, so its result enters a catalog only once. */
+  void recorded() {
+    oldestEpoch = 0;
+  }
+
+  /**
+   * A rollback can bring back what the catalog calls destroyed. The catalog then gives up that
+   * claim, until a pass has destroyed it again.
+   */
+  ArchiveCatalog withoutFalseClaim(ArchiveCatalog catalog) throws IOException {
+    int claimed = catalog.oldestEpoch();
+    if (claimed == FIRST_EPOCH) {
+      return catalog;
+    }
+    ObjectStore folders = archive.store().child(BackupArchive.BASES);
+    List<String> epochs = archive.store().createChild(BackupArchive.EPOCHS).children();
+    boolean holds =
+        BackupArchive.numbers(epochs).stream().allMatch(epoch -> epoch >= claimed)
+            && folders.children().stream()
+                .filter(name -> isSurplus(name, catalog.bases()))
+                .allMatch(name -> holdsNothingBefore(claimed, folders.child(name)));
+    return holds ? catalog : catalog.withOldestEpoch(FIRST_EPOCH);
   }
 
   /** For a base that another archiver's has superseded. */
@@ -87,6 +112,9 @@ final class ArchivePruner {
       }
       due = beganAfterGrace ? now.plus(INTERVAL) : graceEnd;
     }
+    if (!bases.equals(retained)) {
+      oldestEpoch = 0;
+    }
     if (secrets.isReady() && !bases.isEmpty() && (!bases.equals(retained) || !now.isBefore(due))) {
       if (bases.get(0).oldestEpoch() > neededEpoch) {
         neededEpoch = bases.get(0).oldestEpoch();
@@ -104,16 +132,12 @@ final class ArchivePruner {
 
   /** One locked object holds up neither the others, nor an erasure that does not concern it. */
   private Pass destroyAllBut(List<ArchiveCatalog.Base> bases) throws IOException {
-    long newest = bases.get(bases.size() - 1).index();
     int needed = bases.get(0).oldestEpoch();
     List<IOException> postponed = new ArrayList<>();
     List<IOException> blocking = new ArrayList<>();
     ObjectStore folders = archive.store().child(BackupArchive.BASES);
     for (String name : folders.retainedChildren()) {
-      Matcher parts = BASE_NAME.matcher(name);
-      if (parts.matches()
-          && Long.parseLong(parts.group(1)) <= newest
-          && bases.stream().noneMatch(base -> base.name().equals(name))) {
+      if (isSurplus(name, bases)) {
         try {
           destroyBase(folders.child(name));
           deleteHidden(folders.child(name), postponed);
@@ -138,6 +162,13 @@ final class ArchivePruner {
       throw blocking.get(0);
     }
     return new Pass(bases, postponed);
+  }
+
+  private static boolean isSurplus(String folder, List<ArchiveCatalog.Base> bases) {
+    Matcher parts = BASE_NAME.matcher(folder);
+    return parts.matches()
+        && Long.parseLong(parts.group(1)) <= bases.get(bases.size() - 1).index()
+        && bases.stream().noneMatch(base -> base.name().equals(folder));
   }
 
   /** A base without a readable manifest may hold any epoch. */

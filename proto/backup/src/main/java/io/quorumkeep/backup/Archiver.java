@@ -200,6 +200,8 @@ public final class Archiver {
     if (pruner.oldestEpoch() > catalog().oldestEpoch()) {
       writer.append(catalog().withOldestEpoch(pruner.oldestEpoch()), null);
       ports.log().accept("destroyed the secrets before epoch " + pruner.oldestEpoch());
+    } else {
+      pruner.recorded();
     }
   }
 
@@ -231,7 +233,7 @@ public final class Archiver {
 
   private void commit(ArchiveCatalog.Base base) throws IOException {
     if (newestBaseIndex() < base.index()) {
-      writer.append(catalog().withBase(base), null);
+      writer.append(pruner.withoutFalseClaim(catalog().withBase(base)), null);
     }
     if (newestBaseIndex() >= base.index()) {
       baseJob.reset();

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ArchivePrunerTest {
   private static final String CLUSTER = "6f1f6a3e-9f5e-4f0e-8d6b-0a3c1c5a7e11";
@@ -94,13 +96,41 @@ class ArchivePrunerTest {
     pass(newest);
     assertThat(bases()).containsExactly(newest.name());
     write(2, 1);
-    assertThat(pruner.oldestEpoch()).isEqualTo(1);
+    assertThat(pruner.oldestEpoch()).isLessThan(2);
 
     now = now.plusMillis(1);
     pass(newest);
 
     assertThat(pruner.oldestEpoch()).isEqualTo(2);
     assertThat(bases()).containsExactly(newest.name());
+  }
+
+  @Test
+  void givenOldBaseThatReturns_whenTheBasesChange_thenTheEarlierPassNoLongerCounts()
+      throws IOException {
+    prune(write(2, 2));
+    lock(write(1, 1));
+
+    prune(write(3, 2));
+
+    assertThat(pruner.oldestEpoch()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"base, 1, 1", "base, 2, 2", "key object, 1, 1", "key object, 2, 2"})
+  void givenCatalogThatCallsEpoch1Destroyed_whenTheStoreHasIt_thenTheClaimIsDropped(
+      String kind, int epoch, int expected) throws IOException {
+    ArchiveCatalog.Base newest = write(3, 2);
+    if (kind.equals("base")) {
+      write(1, epoch);
+    } else {
+      archive.store().createChild(BackupArchive.EPOCHS).createChild(BinaryFormat.padded(epoch));
+    }
+
+    ArchiveCatalog checked =
+        pruner.withoutFalseClaim(ArchiveCatalog.startingAt(newest).withBase(newest));
+
+    assertThat(checked.oldestEpoch()).isEqualTo(expected);
   }
 
   private void prune(ArchiveCatalog.Base retained) {

@@ -70,7 +70,7 @@ record ErasureCheck(
             each ->
                 places.add(
                     (each.getName() + ", which is not known to lack the erased secret: run 'backup")
-                        + " follow' until it has a new base"));
+                        + " follow' until it has a new base, and see its log for what it cannot delete"));
     cluster.getRestoresList().stream()
         .filter(each -> mayHaveOutlived(each))
         .forEach(
