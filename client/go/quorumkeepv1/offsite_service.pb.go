@@ -66,9 +66,11 @@ type OffsiteStatus struct {
 	// Of the versions that callers may have used.
 	KeyLoss *SiteLoss `protobuf:"bytes,16,opt,name=key_loss,json=keyLoss,proto3" json:"key_loss,omitempty"`
 	// Of the changes to keys, grants, credentials and seals.
-	ChangeLoss    *SiteLoss `protobuf:"bytes,17,opt,name=change_loss,json=changeLoss,proto3" json:"change_loss,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	ChangeLoss *SiteLoss `protobuf:"bytes,17,opt,name=change_loss,json=changeLoss,proto3" json:"change_loss,omitempty"`
+	// Archives that were forgotten, as they last were, until an erasure certificate has named them.
+	ForgottenCopies []*OffsiteCopy `protobuf:"bytes,18,rep,name=forgotten_copies,json=forgottenCopies,proto3" json:"forgotten_copies,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *OffsiteStatus) Reset() {
@@ -216,6 +218,13 @@ func (x *OffsiteStatus) GetKeyLoss() *SiteLoss {
 func (x *OffsiteStatus) GetChangeLoss() *SiteLoss {
 	if x != nil {
 		return x.ChangeLoss
+	}
+	return nil
+}
+
+func (x *OffsiteStatus) GetForgottenCopies() []*OffsiteCopy {
+	if x != nil {
+		return x.ForgottenCopies
 	}
 	return nil
 }
@@ -513,6 +522,9 @@ type ConfirmOffsiteRequest struct {
 	// The follower is about to add a base with this log index, which a recovery key of the archive may
 	// not open. The mark is withdrawn, and no earlier base counts again. audit_sequence must be 0.
 	NextBaseIndex int64 `protobuf:"varint,14,opt,name=next_base_index,json=nextBaseIndex,proto3" json:"next_base_index,omitempty"`
+	// The sweep_index of an earlier response. Since receiving it, the follower has listed the store,
+	// and has destroyed every secret from before the oldest of these epochs.
+	SweepIndex    int64 `protobuf:"varint,15,opt,name=sweep_index,json=sweepIndex,proto3" json:"sweep_index,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -645,6 +657,13 @@ func (x *ConfirmOffsiteRequest) GetNextBaseIndex() int64 {
 	return 0
 }
 
+func (x *ConfirmOffsiteRequest) GetSweepIndex() int64 {
+	if x != nil {
+		return x.SweepIndex
+	}
+	return 0
+}
+
 type ConfirmOffsiteResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The archive's mark.
@@ -654,7 +673,10 @@ type ConfirmOffsiteResponse struct {
 	// The archive needs a new base unless each of these opens it.
 	RecoveryKeys []string `protobuf:"bytes,3,rep,name=recovery_keys,json=recoveryKeys,proto3" json:"recovery_keys,omitempty"`
 	// Only a base from this log index on counts, for example because a drill has failed.
-	MinBaseIndex  int64 `protobuf:"varint,4,opt,name=min_base_index,json=minBaseIndex,proto3" json:"min_base_index,omitempty"`
+	MinBaseIndex int64 `protobuf:"varint,4,opt,name=min_base_index,json=minBaseIndex,proto3" json:"min_base_index,omitempty"`
+	// If not 0, the archive may have been rolled back, as reported in this log entry. Erasures wait
+	// until a request returns this value.
+	SweepIndex    int64 `protobuf:"varint,5,opt,name=sweep_index,json=sweepIndex,proto3" json:"sweep_index,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -713,6 +735,13 @@ func (x *ConfirmOffsiteResponse) GetRecoveryKeys() []string {
 func (x *ConfirmOffsiteResponse) GetMinBaseIndex() int64 {
 	if x != nil {
 		return x.MinBaseIndex
+	}
+	return 0
+}
+
+func (x *ConfirmOffsiteResponse) GetSweepIndex() int64 {
+	if x != nil {
+		return x.SweepIndex
 	}
 	return 0
 }
@@ -1005,7 +1034,7 @@ var File_quorumkeep_v1_offsite_service_proto protoreflect.FileDescriptor
 
 const file_quorumkeep_v1_offsite_service_proto_rawDesc = "" +
 	"\n" +
-	"#quorumkeep/v1/offsite_service.proto\x12\rquorumkeep.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1egoogle/protobuf/duration.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1bquorumkeep/v1/options.proto\x1a\x1dquorumkeep/v1/resources.proto\"\x96\a\n" +
+	"#quorumkeep/v1/offsite_service.proto\x12\rquorumkeep.v1\x1a\x1cgoogle/api/annotations.proto\x1a\x1egoogle/protobuf/duration.proto\x1a\x1fgoogle/protobuf/timestamp.proto\x1a\x1bquorumkeep/v1/options.proto\x1a\x1dquorumkeep/v1/resources.proto\"\xdd\a\n" +
 	"\rOffsiteStatus\x122\n" +
 	"\x06copies\x18\x01 \x03(\v2\x1a.quorumkeep.v1.OffsiteCopyR\x06copies\x12'\n" +
 	"\x0frequired_copies\x18\x02 \x01(\x05R\x0erequiredCopies\x12-\n" +
@@ -1025,7 +1054,8 @@ const file_quorumkeep_v1_offsite_service_proto_rawDesc = "" +
 	"\x15depends_on_local_disk\x18\x0f \x01(\bR\x12dependsOnLocalDisk\x122\n" +
 	"\bkey_loss\x18\x10 \x01(\v2\x17.quorumkeep.v1.SiteLossR\akeyLoss\x128\n" +
 	"\vchange_loss\x18\x11 \x01(\v2\x17.quorumkeep.v1.SiteLossR\n" +
-	"changeLoss\"\x88\x03\n" +
+	"changeLoss\x12E\n" +
+	"\x10forgotten_copies\x18\x12 \x03(\v2\x1a.quorumkeep.v1.OffsiteCopyR\x0fforgottenCopies\"\x88\x03\n" +
 	"\vOffsiteCopy\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1b\n" +
 	"\tin_policy\x18\x02 \x01(\bR\binPolicy\x12-\n" +
@@ -1051,7 +1081,7 @@ const file_quorumkeep_v1_offsite_service_proto_rawDesc = "" +
 	"\x18SetOffsitePolicyResponse\x12A\n" +
 	"\aoffsite\x18\x01 \x01(\x0e2\".quorumkeep.v1.OffsiteConfirmationH\x00R\aoffsite\x88\x01\x01B\n" +
 	"\n" +
-	"\b_offsite\"\x9c\x04\n" +
+	"\b_offsite\"\xc3\x04\n" +
 	"\x15ConfirmOffsiteRequest\x12\x1e\n" +
 	"\aarchive\x18\x01 \x01(\tB\x04\xe8\xe0\x18\x01R\aarchive\x12#\n" +
 	"\n" +
@@ -1072,12 +1102,16 @@ const file_quorumkeep_v1_offsite_service_proto_rawDesc = "" +
 	"base_index\x18\v \x01(\x03B\x04\xf8\xe0\x18\x10R\tbaseIndex\x12)\n" +
 	"\rrecovery_keys\x18\f \x03(\tB\x04\xf8\xe0\x18\x10R\frecoveryKeys\x12'\n" +
 	"\fbase_checked\x18\r \x01(\bB\x04\xf8\xe0\x18\x11R\vbaseChecked\x120\n" +
-	"\x0fnext_base_index\x18\x0e \x01(\x03B\b\xe8\xe0\x18\x01\xf8\xe0\x18\x11R\rnextBaseIndex\"\xc2\x01\n" +
+	"\x0fnext_base_index\x18\x0e \x01(\x03B\b\xe8\xe0\x18\x01\xf8\xe0\x18\x11R\rnextBaseIndex\x12%\n" +
+	"\vsweep_index\x18\x0f \x01(\x03B\x04\xf8\xe0\x18\x11R\n" +
+	"sweepIndex\"\xe3\x01\n" +
 	"\x16ConfirmOffsiteResponse\x12-\n" +
 	"\x12confirmed_sequence\x18\x01 \x01(\x03R\x11confirmedSequence\x12.\n" +
 	"\x13oldest_needed_epoch\x18\x02 \x01(\x05R\x11oldestNeededEpoch\x12#\n" +
 	"\rrecovery_keys\x18\x03 \x03(\tR\frecoveryKeys\x12$\n" +
-	"\x0emin_base_index\x18\x04 \x01(\x03R\fminBaseIndex\"\xb7\x01\n" +
+	"\x0emin_base_index\x18\x04 \x01(\x03R\fminBaseIndex\x12\x1f\n" +
+	"\vsweep_index\x18\x05 \x01(\x03R\n" +
+	"sweepIndex\"\xb7\x01\n" +
 	"\x19WaiveOffsitePolicyRequest\x12;\n" +
 	"\bduration\x18\x01 \x01(\v2\x19.google.protobuf.DurationB\x04\xe8\xe0\x18\x01R\bduration\x12\x1c\n" +
 	"\x06reason\x18\x02 \x01(\tB\x04\xe8\xe0\x18\x01R\x06reason\x12 \n" +
@@ -1141,23 +1175,24 @@ var file_quorumkeep_v1_offsite_service_proto_depIdxs = []int32{
 	11, // 4: quorumkeep.v1.OffsiteStatus.last_drill_time:type_name -> google.protobuf.Timestamp
 	10, // 5: quorumkeep.v1.OffsiteStatus.key_loss:type_name -> quorumkeep.v1.SiteLoss
 	10, // 6: quorumkeep.v1.OffsiteStatus.change_loss:type_name -> quorumkeep.v1.SiteLoss
-	11, // 7: quorumkeep.v1.OffsiteCopy.confirm_time:type_name -> google.protobuf.Timestamp
-	12, // 8: quorumkeep.v1.SetOffsitePolicyResponse.offsite:type_name -> quorumkeep.v1.OffsiteConfirmation
-	13, // 9: quorumkeep.v1.WaiveOffsitePolicyRequest.duration:type_name -> google.protobuf.Duration
-	11, // 10: quorumkeep.v1.WaiveOffsitePolicyResponse.end_time:type_name -> google.protobuf.Timestamp
-	2,  // 11: quorumkeep.v1.OffsiteService.SetOffsitePolicy:input_type -> quorumkeep.v1.SetOffsitePolicyRequest
-	4,  // 12: quorumkeep.v1.OffsiteService.ConfirmOffsite:input_type -> quorumkeep.v1.ConfirmOffsiteRequest
-	6,  // 13: quorumkeep.v1.OffsiteService.WaiveOffsitePolicy:input_type -> quorumkeep.v1.WaiveOffsitePolicyRequest
-	8,  // 14: quorumkeep.v1.OffsiteService.ForgetBackupArchive:input_type -> quorumkeep.v1.ForgetBackupArchiveRequest
-	3,  // 15: quorumkeep.v1.OffsiteService.SetOffsitePolicy:output_type -> quorumkeep.v1.SetOffsitePolicyResponse
-	5,  // 16: quorumkeep.v1.OffsiteService.ConfirmOffsite:output_type -> quorumkeep.v1.ConfirmOffsiteResponse
-	7,  // 17: quorumkeep.v1.OffsiteService.WaiveOffsitePolicy:output_type -> quorumkeep.v1.WaiveOffsitePolicyResponse
-	9,  // 18: quorumkeep.v1.OffsiteService.ForgetBackupArchive:output_type -> quorumkeep.v1.ForgetBackupArchiveResponse
-	15, // [15:19] is the sub-list for method output_type
-	11, // [11:15] is the sub-list for method input_type
-	11, // [11:11] is the sub-list for extension type_name
-	11, // [11:11] is the sub-list for extension extendee
-	0,  // [0:11] is the sub-list for field type_name
+	1,  // 7: quorumkeep.v1.OffsiteStatus.forgotten_copies:type_name -> quorumkeep.v1.OffsiteCopy
+	11, // 8: quorumkeep.v1.OffsiteCopy.confirm_time:type_name -> google.protobuf.Timestamp
+	12, // 9: quorumkeep.v1.SetOffsitePolicyResponse.offsite:type_name -> quorumkeep.v1.OffsiteConfirmation
+	13, // 10: quorumkeep.v1.WaiveOffsitePolicyRequest.duration:type_name -> google.protobuf.Duration
+	11, // 11: quorumkeep.v1.WaiveOffsitePolicyResponse.end_time:type_name -> google.protobuf.Timestamp
+	2,  // 12: quorumkeep.v1.OffsiteService.SetOffsitePolicy:input_type -> quorumkeep.v1.SetOffsitePolicyRequest
+	4,  // 13: quorumkeep.v1.OffsiteService.ConfirmOffsite:input_type -> quorumkeep.v1.ConfirmOffsiteRequest
+	6,  // 14: quorumkeep.v1.OffsiteService.WaiveOffsitePolicy:input_type -> quorumkeep.v1.WaiveOffsitePolicyRequest
+	8,  // 15: quorumkeep.v1.OffsiteService.ForgetBackupArchive:input_type -> quorumkeep.v1.ForgetBackupArchiveRequest
+	3,  // 16: quorumkeep.v1.OffsiteService.SetOffsitePolicy:output_type -> quorumkeep.v1.SetOffsitePolicyResponse
+	5,  // 17: quorumkeep.v1.OffsiteService.ConfirmOffsite:output_type -> quorumkeep.v1.ConfirmOffsiteResponse
+	7,  // 18: quorumkeep.v1.OffsiteService.WaiveOffsitePolicy:output_type -> quorumkeep.v1.WaiveOffsitePolicyResponse
+	9,  // 19: quorumkeep.v1.OffsiteService.ForgetBackupArchive:output_type -> quorumkeep.v1.ForgetBackupArchiveResponse
+	16, // [16:20] is the sub-list for method output_type
+	12, // [12:16] is the sub-list for method input_type
+	12, // [12:12] is the sub-list for extension type_name
+	12, // [12:12] is the sub-list for extension extendee
+	0,  // [0:12] is the sub-list for field type_name
 }
 
 func init() { file_quorumkeep_v1_offsite_service_proto_init() }

@@ -13,7 +13,7 @@ from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Map
 DESCRIPTOR: _descriptor.FileDescriptor
 
 class OffsiteStatus(_message.Message):
-    __slots__ = ("copies", "required_copies", "confirmed_sequence", "confirm_time", "unconfirmed_records", "unconfirmed_changes", "waiting_versions", "waived_versions", "unconfirmed_older_versions", "waiver_end_time", "last_backup_time", "last_drill_time", "recovery_keys", "removed_recovery_keys", "depends_on_local_disk", "key_loss", "change_loss")
+    __slots__ = ("copies", "required_copies", "confirmed_sequence", "confirm_time", "unconfirmed_records", "unconfirmed_changes", "waiting_versions", "waived_versions", "unconfirmed_older_versions", "waiver_end_time", "last_backup_time", "last_drill_time", "recovery_keys", "removed_recovery_keys", "depends_on_local_disk", "key_loss", "change_loss", "forgotten_copies")
     COPIES_FIELD_NUMBER: _ClassVar[int]
     REQUIRED_COPIES_FIELD_NUMBER: _ClassVar[int]
     CONFIRMED_SEQUENCE_FIELD_NUMBER: _ClassVar[int]
@@ -31,6 +31,7 @@ class OffsiteStatus(_message.Message):
     DEPENDS_ON_LOCAL_DISK_FIELD_NUMBER: _ClassVar[int]
     KEY_LOSS_FIELD_NUMBER: _ClassVar[int]
     CHANGE_LOSS_FIELD_NUMBER: _ClassVar[int]
+    FORGOTTEN_COPIES_FIELD_NUMBER: _ClassVar[int]
     copies: _containers.RepeatedCompositeFieldContainer[OffsiteCopy]
     required_copies: int
     confirmed_sequence: int
@@ -48,7 +49,8 @@ class OffsiteStatus(_message.Message):
     depends_on_local_disk: bool
     key_loss: SiteLoss
     change_loss: SiteLoss
-    def __init__(self, copies: _Optional[_Iterable[_Union[OffsiteCopy, _Mapping]]] = ..., required_copies: _Optional[int] = ..., confirmed_sequence: _Optional[int] = ..., confirm_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., unconfirmed_records: _Optional[int] = ..., unconfirmed_changes: bool = ..., waiting_versions: _Optional[int] = ..., waived_versions: _Optional[int] = ..., unconfirmed_older_versions: bool = ..., waiver_end_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_backup_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_drill_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., removed_recovery_keys: _Optional[_Iterable[str]] = ..., depends_on_local_disk: bool = ..., key_loss: _Optional[_Union[SiteLoss, _Mapping]] = ..., change_loss: _Optional[_Union[SiteLoss, _Mapping]] = ...) -> None: ...
+    forgotten_copies: _containers.RepeatedCompositeFieldContainer[OffsiteCopy]
+    def __init__(self, copies: _Optional[_Iterable[_Union[OffsiteCopy, _Mapping]]] = ..., required_copies: _Optional[int] = ..., confirmed_sequence: _Optional[int] = ..., confirm_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., unconfirmed_records: _Optional[int] = ..., unconfirmed_changes: bool = ..., waiting_versions: _Optional[int] = ..., waived_versions: _Optional[int] = ..., unconfirmed_older_versions: bool = ..., waiver_end_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_backup_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_drill_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., removed_recovery_keys: _Optional[_Iterable[str]] = ..., depends_on_local_disk: bool = ..., key_loss: _Optional[_Union[SiteLoss, _Mapping]] = ..., change_loss: _Optional[_Union[SiteLoss, _Mapping]] = ..., forgotten_copies: _Optional[_Iterable[_Union[OffsiteCopy, _Mapping]]] = ...) -> None: ...
 
 class OffsiteCopy(_message.Message):
     __slots__ = ("name", "in_policy", "confirmed_sequence", "confirm_time", "epochs", "location", "local_disk", "recovery_keys", "problem", "archive_id", "highest_sequence")
@@ -97,7 +99,7 @@ class SetOffsitePolicyResponse(_message.Message):
     def __init__(self, offsite: _Optional[_Union[_resources_pb2.OffsiteConfirmation, str]] = ...) -> None: ...
 
 class ConfirmOffsiteRequest(_message.Message):
-    __slots__ = ("archive", "archive_id", "cluster_id", "log_index", "audit_sequence", "chain_head", "epochs", "damaged", "location", "local_disk", "base_index", "recovery_keys", "base_checked", "next_base_index")
+    __slots__ = ("archive", "archive_id", "cluster_id", "log_index", "audit_sequence", "chain_head", "epochs", "damaged", "location", "local_disk", "base_index", "recovery_keys", "base_checked", "next_base_index", "sweep_index")
     ARCHIVE_FIELD_NUMBER: _ClassVar[int]
     ARCHIVE_ID_FIELD_NUMBER: _ClassVar[int]
     CLUSTER_ID_FIELD_NUMBER: _ClassVar[int]
@@ -112,6 +114,7 @@ class ConfirmOffsiteRequest(_message.Message):
     RECOVERY_KEYS_FIELD_NUMBER: _ClassVar[int]
     BASE_CHECKED_FIELD_NUMBER: _ClassVar[int]
     NEXT_BASE_INDEX_FIELD_NUMBER: _ClassVar[int]
+    SWEEP_INDEX_FIELD_NUMBER: _ClassVar[int]
     archive: str
     archive_id: str
     cluster_id: str
@@ -126,19 +129,22 @@ class ConfirmOffsiteRequest(_message.Message):
     recovery_keys: _containers.RepeatedScalarFieldContainer[str]
     base_checked: bool
     next_base_index: int
-    def __init__(self, archive: _Optional[str] = ..., archive_id: _Optional[str] = ..., cluster_id: _Optional[str] = ..., log_index: _Optional[int] = ..., audit_sequence: _Optional[int] = ..., chain_head: _Optional[bytes] = ..., epochs: _Optional[_Iterable[int]] = ..., damaged: bool = ..., location: _Optional[str] = ..., local_disk: bool = ..., base_index: _Optional[int] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., base_checked: bool = ..., next_base_index: _Optional[int] = ...) -> None: ...
+    sweep_index: int
+    def __init__(self, archive: _Optional[str] = ..., archive_id: _Optional[str] = ..., cluster_id: _Optional[str] = ..., log_index: _Optional[int] = ..., audit_sequence: _Optional[int] = ..., chain_head: _Optional[bytes] = ..., epochs: _Optional[_Iterable[int]] = ..., damaged: bool = ..., location: _Optional[str] = ..., local_disk: bool = ..., base_index: _Optional[int] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., base_checked: bool = ..., next_base_index: _Optional[int] = ..., sweep_index: _Optional[int] = ...) -> None: ...
 
 class ConfirmOffsiteResponse(_message.Message):
-    __slots__ = ("confirmed_sequence", "oldest_needed_epoch", "recovery_keys", "min_base_index")
+    __slots__ = ("confirmed_sequence", "oldest_needed_epoch", "recovery_keys", "min_base_index", "sweep_index")
     CONFIRMED_SEQUENCE_FIELD_NUMBER: _ClassVar[int]
     OLDEST_NEEDED_EPOCH_FIELD_NUMBER: _ClassVar[int]
     RECOVERY_KEYS_FIELD_NUMBER: _ClassVar[int]
     MIN_BASE_INDEX_FIELD_NUMBER: _ClassVar[int]
+    SWEEP_INDEX_FIELD_NUMBER: _ClassVar[int]
     confirmed_sequence: int
     oldest_needed_epoch: int
     recovery_keys: _containers.RepeatedScalarFieldContainer[str]
     min_base_index: int
-    def __init__(self, confirmed_sequence: _Optional[int] = ..., oldest_needed_epoch: _Optional[int] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., min_base_index: _Optional[int] = ...) -> None: ...
+    sweep_index: int
+    def __init__(self, confirmed_sequence: _Optional[int] = ..., oldest_needed_epoch: _Optional[int] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., min_base_index: _Optional[int] = ..., sweep_index: _Optional[int] = ...) -> None: ...
 
 class WaiveOffsitePolicyRequest(_message.Message):
     __slots__ = ("duration", "reason", "proposal", "request_id")

@@ -33,6 +33,7 @@ class ReleasedLogTest {
           "quorumkeep.log.v1.ArchiveReport.min_base_index",
           "quorumkeep.log.v1.ArchiveReport.base_checked",
           "quorumkeep.log.v1.ArchiveReport.highest_sequence",
+          "quorumkeep.log.v1.ArchiveReport.sweep_index",
           // An event has a proposal or a credential as it was created. Only their rows get these
           // later.
           "quorumkeep.log.v1.Proposal.approvals",

@@ -273,6 +273,8 @@ class OrdinaryDaysIT {
     follow("live");
 
     assertThat(refuse("erasure check pay/card")).contains("It may be in archives/live");
+    run("offsite forget live --reason test --yes");
+    assertThat(refuse("erasure check pay/card")).contains("the forgotten archives/live");
     Files.delete(obstacle);
     followUntilErased();
     assertThat(obstacle.getParent()).doesNotExist();

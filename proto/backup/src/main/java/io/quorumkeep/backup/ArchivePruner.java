@@ -22,7 +22,6 @@ import java.util.regex.Pattern;
  * destroyed only after a pass that began a grace period later.
  */
 final class ArchivePruner {
-  private static final int FIRST_EPOCH = 1;
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
   /** Catches what another archiver wrote late. */
@@ -43,13 +42,17 @@ final class ArchivePruner {
   private Instant graceEnd = Instant.MIN;
   private boolean beganAfterGrace;
   private int oldestEpoch;
+  private long wantedSweep;
+  private long swept;
 
   /**
    * No secret older than those of {@code retained} is left.
    *
    * @param postponed why other objects are, for example because of Object Lock
+   * @param sweep what the cluster had asked for when the pass began
    */
-  private record Pass(List<ArchiveCatalog.Base> retained, List<IOException> postponed) {}
+  private record Pass(
+      List<ArchiveCatalog.Base> retained, List<IOException> postponed, long sweep) {}
 
   ArchivePruner(BackupArchive archive, Archiver.Ports ports, Duration grace) {
     this.archive = archive;
@@ -60,33 +63,22 @@ final class ArchivePruner {
     this.segments = new ArchiverTask<>("delete old segments", MAX_BACKOFF, ports);
   }
 
-  /** The store holds no secret of an earlier epoch; 0 if no pass says so for the present bases. */
+  /** The store holds no secret of an earlier epoch; 0 if that was not checked yet. */
   int oldestEpoch() {
     return oldestEpoch;
   }
 
-  /** A pass says nothing about a later rollback, so its result enters a catalog only once. */
-  void recorded() {
-    oldestEpoch = 0;
+  /**
+   * A rollback can bring back what a catalog calls destroyed. So after damage, the cluster asks for
+   * a new pass, and names its request by a log index.
+   */
+  void sweep(long index) {
+    wantedSweep = index;
   }
 
-  /**
-   * A rollback can bring back what the catalog calls destroyed. The catalog then gives up that
-   * claim, until a pass has destroyed it again.
-   */
-  ArchiveCatalog withoutFalseClaim(ArchiveCatalog catalog) throws IOException {
-    int claimed = catalog.oldestEpoch();
-    if (claimed == FIRST_EPOCH) {
-      return catalog;
-    }
-    ObjectStore folders = archive.store().child(BackupArchive.BASES);
-    List<String> epochs = archive.store().createChild(BackupArchive.EPOCHS).children();
-    boolean holds =
-        BackupArchive.numbers(epochs).stream().allMatch(epoch -> epoch >= claimed)
-            && folders.children().stream()
-                .filter(name -> isSurplus(name, catalog.bases()))
-                .allMatch(name -> holdsNothingBefore(claimed, folders.child(name)));
-    return holds ? catalog : catalog.withOldestEpoch(FIRST_EPOCH);
+  /** The request that the last pass has served, if it supports this catalog's claim; else 0. */
+  long sweptFor(ArchiveCatalog catalog) {
+    return swept > 0 && catalog.oldestEpoch() <= retained.get(0).oldestEpoch() ? swept : 0;
   }
 
   /** For a base that another archiver's has superseded. */
@@ -100,6 +92,7 @@ final class ArchivePruner {
     Pass done = secrets.poll();
     if (done != null) {
       retained = done.retained();
+      swept = done.sweep();
       if (!done.postponed().isEmpty()) {
         log.accept(
             "cannot delete "
@@ -112,16 +105,15 @@ final class ArchivePruner {
       }
       due = beganAfterGrace ? now.plus(INTERVAL) : graceEnd;
     }
-    if (!bases.equals(retained)) {
-      oldestEpoch = 0;
-    }
-    if (secrets.isReady() && !bases.isEmpty() && (!bases.equals(retained) || !now.isBefore(due))) {
+    boolean isDue = !bases.equals(retained) || !now.isBefore(due) || wantedSweep > swept;
+    if (secrets.isReady() && !bases.isEmpty() && isDue) {
       if (bases.get(0).oldestEpoch() > neededEpoch) {
         neededEpoch = bases.get(0).oldestEpoch();
         graceEnd = now.plus(grace);
       }
       beganAfterGrace = !now.isBefore(graceEnd);
-      secrets.start(secrets.inBackground(() -> destroyAllBut(bases)));
+      long sweep = wantedSweep;
+      secrets.start(secrets.inBackground(() -> new Pass(bases, destroyAllBut(bases), sweep)));
     }
     firstSegment = Objects.requireNonNullElse(segments.poll(), firstSegment);
     long first = retained.isEmpty() ? 0 : retained.get(0).firstSegment();
@@ -130,14 +122,22 @@ final class ArchivePruner {
     }
   }
 
-  /** One locked object holds up neither the others, nor an erasure that does not concern it. */
-  private Pass destroyAllBut(List<ArchiveCatalog.Base> bases) throws IOException {
+  /**
+   * One locked object holds up neither the others, nor an erasure that does not concern it.
+   *
+   * @return why such objects are left
+   */
+  private List<IOException> destroyAllBut(List<ArchiveCatalog.Base> bases) throws IOException {
+    long newest = bases.get(bases.size() - 1).index();
     int needed = bases.get(0).oldestEpoch();
     List<IOException> postponed = new ArrayList<>();
     List<IOException> blocking = new ArrayList<>();
     ObjectStore folders = archive.store().child(BackupArchive.BASES);
     for (String name : folders.retainedChildren()) {
-      if (isSurplus(name, bases)) {
+      Matcher parts = BASE_NAME.matcher(name);
+      if (parts.matches()
+          && Long.parseLong(parts.group(1)) <= newest
+          && bases.stream().noneMatch(base -> base.name().equals(name))) {
         try {
           destroyBase(folders.child(name));
           deleteHidden(folders.child(name), postponed);
@@ -161,14 +161,7 @@ final class ArchivePruner {
     if (!blocking.isEmpty()) {
       throw blocking.get(0);
     }
-    return new Pass(bases, postponed);
-  }
-
-  private static boolean isSurplus(String folder, List<ArchiveCatalog.Base> bases) {
-    Matcher parts = BASE_NAME.matcher(folder);
-    return parts.matches()
-        && Long.parseLong(parts.group(1)) <= bases.get(bases.size() - 1).index()
-        && bases.stream().noneMatch(base -> base.name().equals(folder));
+    return postponed;
   }
 
   /** A base without a readable manifest may hold any epoch. */

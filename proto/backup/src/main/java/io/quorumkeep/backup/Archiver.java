@@ -196,12 +196,14 @@ public final class Archiver {
     if (!retained.equals(catalog())) {
       writer.append(retained, null);
     }
+    // Until a new base replaces a damaged one, a base that has come back may be the only sound one.
+    boolean isSound =
+        !checker.isDamaged() && newestBaseIndex() >= confirmed.needs().getMinBaseIndex();
+    pruner.sweep(isSound ? confirmed.needs().getSweepIndex() : 0);
     pruner.step(catalog().bases());
     if (pruner.oldestEpoch() > catalog().oldestEpoch()) {
       writer.append(catalog().withOldestEpoch(pruner.oldestEpoch()), null);
       ports.log().accept("destroyed the secrets before epoch " + pruner.oldestEpoch());
-    } else {
-      pruner.recorded();
     }
   }
 
@@ -233,7 +235,7 @@ public final class Archiver {
 
   private void commit(ArchiveCatalog.Base base) throws IOException {
     if (newestBaseIndex() < base.index()) {
-      writer.append(pruner.withoutFalseClaim(catalog().withBase(base)), null);
+      writer.append(catalog().withBase(base), null);
     }
     if (newestBaseIndex() >= base.index()) {
       baseJob.reset();
@@ -317,6 +319,7 @@ public final class Archiver {
       ArchivePosition end = catalog().end();
       report
           .request()
+          .setSweepIndex(pruner.sweptFor(catalog()))
           .setLogIndex(end.index())
           .setAuditSequence(end.auditSequence())
           .setChainHead(ByteString.fromHex(end.auditHead()));

@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class ArchivePrunerTest {
   private static final String CLUSTER = "6f1f6a3e-9f5e-4f0e-8d6b-0a3c1c5a7e11";
@@ -96,7 +94,7 @@ class ArchivePrunerTest {
     pass(newest);
     assertThat(bases()).containsExactly(newest.name());
     write(2, 1);
-    assertThat(pruner.oldestEpoch()).isLessThan(2);
+    assertThat(pruner.oldestEpoch()).isEqualTo(1);
 
     now = now.plusMillis(1);
     pass(newest);
@@ -106,31 +104,23 @@ class ArchivePrunerTest {
   }
 
   @Test
-  void givenOldBaseThatReturns_whenTheBasesChange_thenTheEarlierPassNoLongerCounts()
+  void givenOldBaseThatHasComeBack_whenASweepIsAskedFor_thenItIsReportedOnlyOnceTheBaseIsGone()
       throws IOException {
-    prune(write(2, 2));
+    ArchiveCatalog.Base newest = write(2, 2);
+    ArchiveCatalog catalog = ArchiveCatalog.startingAt(newest).withBase(newest);
+    prune(newest);
     lock(write(1, 1));
 
-    prune(write(3, 2));
+    pruner.sweep(7);
+    pass(newest);
+    assertThat(pruner.sweptFor(catalog)).isZero();
+    locked.clear();
+    now = now.plusSeconds(60);
+    pass(newest);
 
-    assertThat(pruner.oldestEpoch()).isZero();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"base, 1, 1", "base, 2, 2", "key object, 1, 1", "key object, 2, 2"})
-  void givenCatalogThatCallsEpoch1Destroyed_whenTheStoreHasIt_thenTheClaimIsDropped(
-      String kind, int epoch, int expected) throws IOException {
-    ArchiveCatalog.Base newest = write(3, 2);
-    if (kind.equals("base")) {
-      write(1, epoch);
-    } else {
-      archive.store().createChild(BackupArchive.EPOCHS).createChild(BinaryFormat.padded(epoch));
-    }
-
-    ArchiveCatalog checked =
-        pruner.withoutFalseClaim(ArchiveCatalog.startingAt(newest).withBase(newest));
-
-    assertThat(checked.oldestEpoch()).isEqualTo(expected);
+    assertThat(bases()).containsExactly(newest.name());
+    assertThat(pruner.sweptFor(catalog)).isEqualTo(7);
+    assertThat(pruner.sweptFor(catalog.withOldestEpoch(3))).as("a false claim").isZero();
   }
 
   private void prune(ArchiveCatalog.Base retained) {

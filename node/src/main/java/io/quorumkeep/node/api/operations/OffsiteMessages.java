@@ -45,22 +45,28 @@ final class OffsiteMessages {
     state.marks().forEach(mark -> names.add(mark.copy()));
     for (String name : names) {
       OffsiteMark mark = state.mark(name);
-      OffsiteCopy.Builder copy =
-          OffsiteCopy.newBuilder()
-              .setName(name)
+      out.addCopies(
+          message(mark)
               .setInPolicy(state.policy().copies().contains(name))
-              .setConfirmedSequence(mark.sequence())
-              .addAllEpochs(mark.epochs())
-              .setArchiveId(mark.archiveId())
-              .setHighestSequence(mark.archive().highestSequence())
-              .setLocation(mark.archive().location())
-              .setLocalDisk(mark.archive().localDisk())
-              .addAllRecoveryKeys(mark.archive().recoveryKeys())
-              .setProblem(state.explain(mark).orElse(""));
-      set(mark.confirmedAt(), copy::setConfirmTime);
-      out.addCopies(copy);
+              .setProblem(state.explain(mark).orElse("")));
     }
+    state.forgotten().forEach(mark -> out.addForgottenCopies(message(mark)));
     return out.build();
+  }
+
+  private static OffsiteCopy.Builder message(OffsiteMark mark) {
+    OffsiteCopy.Builder copy =
+        OffsiteCopy.newBuilder()
+            .setName(mark.copy())
+            .setConfirmedSequence(mark.sequence())
+            .addAllEpochs(mark.knownEpochs())
+            .setArchiveId(mark.archiveId())
+            .setHighestSequence(mark.archive().highestSequence())
+            .setLocation(mark.archive().location())
+            .setLocalDisk(mark.archive().localDisk())
+            .addAllRecoveryKeys(mark.archive().recoveryKeys());
+    set(mark.confirmedAt(), copy::setConfirmTime);
+    return copy;
   }
 
   private static io.quorumkeep.v1.SiteLoss message(SiteLoss.Verdict verdict) {

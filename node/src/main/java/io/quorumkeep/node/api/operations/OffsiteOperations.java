@@ -160,12 +160,17 @@ public final class OffsiteOperations {
               .with(archive(request));
       return new ParsedRequest.ChangeOffsite(
           new OffsiteCommand.Confirm(
-              report, request.getClusterId(), head(request), settled.commitment(), withdraws));
+              report,
+              request.getClusterId(),
+              head(request),
+              settled.commitment(),
+              request.getDamaged()));
     }
 
     private static ArchiveReport archive(ConfirmOffsiteRequest request) {
       require(request.getBaseIndex() >= 0, "base_index", "not be negative");
       require(request.getNextBaseIndex() >= 0, "next_base_index", "not be negative");
+      require(request.getSweepIndex() >= 0, "sweep_index", "not be negative");
       require(
           request.getRecoveryKeysCount() <= RecoveryKeys.MAX,
           "recovery_keys",
@@ -179,7 +184,8 @@ public final class OffsiteOperations {
               .toList(),
           request.getNextBaseIndex(),
           request.getBaseChecked(),
-          /* highestSequence= */ 0);
+          /* highestSequence= */ 0,
+          request.getSweepIndex());
     }
 
     private static Digest head(ConfirmOffsiteRequest request) {
@@ -206,6 +212,7 @@ public final class OffsiteOperations {
               .setConfirmedSequence(mark.sequence())
               .addAllRecoveryKeys(state.recoveryKeys().ofAllMembers())
               .setMinBaseIndex(mark.archive().minBaseIndex())
+              .setSweepIndex(mark.archive().sweepIndex())
               .setOldestNeededEpoch(queries.erasure().needed().firstKey())
               .build());
     }

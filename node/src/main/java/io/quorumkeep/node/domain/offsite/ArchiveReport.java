@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param baseChecked whether the archiver has checked the size of that base, and rereads it
  * @param highestSequence the last audit record that the archive has ever claimed to hold. The log
  *     keeps it when the mark is withdrawn, so that a rolled-back archive fails every check
+ * @param sweepIndex the log index of the last report of damage, until an archiver that knew of it
+ *     has searched the store for old secrets; else 0. An archiver reports the one it has swept for
  */
 public record ArchiveReport(
     String location,
@@ -25,8 +27,10 @@ public record ArchiveReport(
     List<String> recoveryKeys,
     long minBaseIndex,
     boolean baseChecked,
-    long highestSequence) {
-  public static final ArchiveReport NONE = new ArchiveReport("", false, 0, List.of(), 0, false, 0);
+    long highestSequence,
+    long sweepIndex) {
+  public static final ArchiveReport NONE =
+      new ArchiveReport("", false, 0, List.of(), 0, false, 0, 0);
 
   public ArchiveReport {
     recoveryKeys = recoveryKeys.stream().distinct().sorted().toList();
@@ -34,14 +38,40 @@ public record ArchiveReport(
 
   public ArchiveReport withMinBaseIndex(long index) {
     return new ArchiveReport(
-        location, localDisk, baseIndex, recoveryKeys, index, baseChecked, highestSequence);
+        location,
+        localDisk,
+        baseIndex,
+        recoveryKeys,
+        index,
+        baseChecked,
+        highestSequence,
+        sweepIndex);
   }
 
   /** After the archive has claimed to hold this audit record. */
   public ArchiveReport reaching(long sequence) {
     long highest = Math.max(highestSequence, sequence);
     return new ArchiveReport(
-        location, localDisk, baseIndex, recoveryKeys, minBaseIndex, baseChecked, highest);
+        location,
+        localDisk,
+        baseIndex,
+        recoveryKeys,
+        minBaseIndex,
+        baseChecked,
+        highest,
+        sweepIndex);
+  }
+
+  public ArchiveReport withSweepIndex(long index) {
+    return new ArchiveReport(
+        location,
+        localDisk,
+        baseIndex,
+        recoveryKeys,
+        minBaseIndex,
+        baseChecked,
+        highestSequence,
+        index);
   }
 
   /** Whether the archiver has yet to name a base that counts. One of 0.3 never will. */

@@ -25,16 +25,18 @@ public sealed interface OffsiteCommand {
    *
    * @param head the archive's chain head
    * @param ownHead that of the receiving node at the same record; null if the node was behind
-   * @param withdraws whether what was confirmed no longer holds, because the archive is damaged or
-   *     gets a base for other recovery keys
    */
   record Confirm(
-      OffsiteMark report,
-      String clusterId,
-      Digest head,
-      @Nullable Digest ownHead,
-      boolean withdraws)
-      implements OffsiteCommand {}
+      OffsiteMark report, String clusterId, Digest head, @Nullable Digest ownHead, boolean damaged)
+      implements OffsiteCommand {
+    /**
+     * Whether what was confirmed no longer holds, because the archive is damaged or gets a base for
+     * other recovery keys.
+     */
+    public boolean withdraws() {
+      return damaged || report.archive().minBaseIndex() > 0;
+    }
+  }
 
   record Forget(String copy, String proposal) implements OffsiteCommand {}
 }

@@ -55,7 +55,23 @@ public record OffsiteMark(
 
   /** An archive without known epochs is writing its first base or is damaged, and may hold any. */
   public boolean mayHoldEpochBefore(int epoch) {
-    return epochs.isEmpty() || epochs.get(0) < epoch;
+    return knownEpochs().isEmpty() || epochs.get(0) < epoch;
+  }
+
+  /**
+   * An archiver reports the epochs in its catalog. After a rollback the store may have older ones,
+   * so the list is complete only once the archiver has swept the store.
+   */
+  public List<Integer> knownEpochs() {
+    return archive.sweepIndex() > 0 ? List.of() : epochs;
+  }
+
+  /** A copy has the same ID, but its sweep says nothing about a damaged original elsewhere. */
+  public boolean speaksFor(OffsiteMark forgotten) {
+    return archiveId.equals(forgotten.archiveId)
+        && principal.equals(forgotten.principal)
+        && (forgotten.archive.sweepIndex() == 0
+            || archive.location().equals(forgotten.archive.location()));
   }
 
   OffsiteMark at(long nextSequence, long nextIndex, @Nullable Instant time) {

@@ -218,9 +218,22 @@ public record OffsiteState(
   }
 
   /** Remembers how far an archive was, and no longer relies on the epochs that it has reported. */
-  public OffsiteState mayBeRolledBack(String archiveId) {
-    return changing(
-        archiveId, mark -> mark.with(mark.archive().reaching(mark.sequence())).withUnknownEpochs());
+  public OffsiteState mayBeRolledBack(String archiveId, long index) {
+    UnaryOperator<OffsiteMark> doubt =
+        mark ->
+            mark.archiveId().equals(archiveId)
+                ? mark.with(mark.archive().reaching(mark.sequence()).withSweepIndex(index))
+                : mark;
+    return changing(archiveId, doubt).withForgotten(forgotten.stream().map(doubt).toList());
+  }
+
+  /** The sweep that an archive owes under any present or forgotten name; 0 if there is none. */
+  public long sweepIndexOf(String archiveId) {
+    return Stream.concat(marks.stream(), forgotten.stream())
+        .filter(mark -> mark.archiveId().equals(archiveId))
+        .mapToLong(mark -> mark.archive().sweepIndex())
+        .max()
+        .orElse(0);
   }
 
   /** Changes the archive under all of its names. */

@@ -184,10 +184,11 @@ record OffsiteHandler(
     }
     boolean isDiscounted = report.sequence() < confirm.report().sequence();
     boolean withdraws = (confirm.withdraws() || isDiscounted) && known.sequence() > 0;
+    boolean endsSweep = known.archive().sweepIndex() > 0 && report.archive().sweepIndex() == 0;
     if (!isNew
         && !withdraws
         && (report.sequence() < known.sequence()
-            || (report.epochs().equals(known.epochs()) && !changesHands))) {
+            || (report.epochs().equals(known.epochs()) && !changesHands && !endsSweep))) {
       return Verdict.unrecorded(() -> store(confirm, report));
     }
     return accepted(
@@ -198,15 +199,7 @@ record OffsiteHandler(
             writes.offsite().put(state.offsite().without(known::equals));
           }
           // An archive that registers again reports its epochs itself.
-          writes
-              .offsite()
-              .put(
-                  state
-                      .offsite()
-                      .withoutForgotten(
-                          gone ->
-                              gone.archiveId().equals(report.archiveId())
-                                  && gone.principal().equals(report.principal())));
+          writes.offsite().put(state.offsite().withoutForgotten(report::speaksFor));
           store(confirm, report);
           writes.offsite().changed();
           writes.erasure().archivesChanged(sequence, principal);
@@ -214,6 +207,11 @@ record OffsiteHandler(
   }
 
   private void store(OffsiteCommand.Confirm confirm, OffsiteMark report) {
+    if (confirm.damaged() && checksBases()) {
+      writes
+          .offsite()
+          .put(state.offsite().mayBeRolledBack(report.archiveId(), writes.position().index()));
+    }
     if (confirm.withdraws() && checksBases()) {
       writes.offsite().put(state.offsite().withoutBasesOf(report));
     }
@@ -232,11 +230,24 @@ record OffsiteHandler(
       return report;
     }
     long highest = Math.max(known.archive().highestSequence(), known.sequence());
-    report = report.with(archive.reaching(Math.max(highest, report.sequence())));
-    if (confirm.withdraws() || archive.awaitsNewBase()) {
+    archive = archive.reaching(Math.max(highest, report.sequence()));
+    report = report.with(archive.withSweepIndex(sweepIndex(confirm, known)));
+    if (archive.awaitsNewBase()) {
       report = report.withUnknownEpochs();
     }
     return archive.omitsRequiredBase() ? report.withdrawn() : report;
+  }
+
+  /** The sweep that the archive still owes after this confirmation. */
+  private long sweepIndex(OffsiteCommand.Confirm confirm, OffsiteMark known) {
+    if (confirm.damaged()) {
+      return writes.position().index();
+    }
+    long owed =
+        known.archiveId().isEmpty()
+            ? state.offsite().sweepIndexOf(confirm.report().archiveId())
+            : known.archive().sweepIndex();
+    return confirm.report().archive().sweepIndex() == owed ? 0 : owed;
   }
 
   /** The log index below which no base of the archive counts after this confirmation. */

@@ -97,7 +97,7 @@ final class OffsiteRows {
             .toList();
     for (String archiveId : damaged) {
       if (Feature.CHECKED_BASES.isEnabledAt(state.featureLevel())) {
-        state.put(state.offsite().mayBeRolledBack(archiveId));
+        state.put(state.offsite().mayBeRolledBack(archiveId, index));
       }
       state.put(state.offsite().damaged(archiveId, index));
       changed();

@@ -189,6 +189,7 @@ class AllClearTest {
                     List.of("1"),
                     0,
                     !flaw.equals("unchecked base"),
+                    0,
                     0));
     return new OffsiteState(
         OffsitePolicy.parse(policy),

@@ -32,7 +32,7 @@ class RecoveryKeysTest {
     RecoveryKeys none = start.with(of("n1")).with(of("n2"));
 
     assertThat(none.needsNewEpoch()).isFalse();
-    assertThat(new ArchiveReport("", false, 1, List.of("old"), 0, true, 0).problem(none))
+    assertThat(new ArchiveReport("", false, 1, List.of("old"), 0, true, 0, 0).problem(none))
         .isPresent();
     assertThat(none.with(of("n1", "new")).needsNewEpoch()).isTrue();
   }

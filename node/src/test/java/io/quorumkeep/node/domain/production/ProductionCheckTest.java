@@ -484,7 +484,7 @@ class ProductionCheckTest {
     public OffsiteState offsite() {
       ArchiveReport archive =
           new ArchiveReport(
-              "somewhere", isArchiveLocal, 1, List.of(), minBaseIndex, isBaseChecked, 0);
+              "somewhere", isArchiveLocal, 1, List.of(), minBaseIndex, isBaseChecked, 0, 0);
       OffsiteMark mark =
           new OffsiteMark("archives/main", "id", 1, 1, confirmedAt, List.of(1), "", "", archive);
       return new OffsiteState(

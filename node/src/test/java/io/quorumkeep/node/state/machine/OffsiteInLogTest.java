@@ -354,6 +354,7 @@ class OffsiteInLogTest extends RestoreFixture {
     OffsiteMark mark = restored.state().offsite().mark("archives/main");
     assertThat(mark.epochs()).containsExactly(1);
     assertThat(mark.archive().highestSequence()).isZero();
+    assertThat(mark.archive().sweepIndex()).isZero();
   }
 
   @Test
@@ -509,9 +510,8 @@ class OffsiteInLogTest extends RestoreFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"drill", "drill and a stale archiver", "archiver"})
-  void givenArchiveThatHasAttested_whenItIsFoundDamaged_thenTheErasureWaitsForItsNewBase(
-      String by) {
+  @ValueSource(strings = {"drill", "drill and a stale archiver", "archiver", "drill forget"})
+  void givenArchiveThatHasAttested_whenItIsFoundDamaged_thenTheErasureWaitsForItsSweep(String by) {
     raiseRestoredTo(Feature.CHECKED_BASES.level());
     rewrap();
     accept(confirm(report(2).setBaseIndex(1)));
@@ -523,15 +523,59 @@ class OffsiteInLogTest extends RestoreFixture {
     assertThat(restored.state().offsite().mark("archives/main").archive().highestSequence())
         .isPositive()
         .isEqualTo(reached);
-    if (by.contains("stale")) {
+    long sweep = restored.state().offsite().sweepIndexOf("first");
+    if (by.contains("forget")) {
+      forgetMainWithApproval();
+    }
+    if (by.contains(" ")) {
       accept(confirm(report(2).setBaseIndex(1)));
     }
 
     attest();
 
     assertThat(restored.state().certificates(0, 1)).isEmpty();
-    accept(confirm(withNewBase(report(2))));
+    accept(confirm(withNewBase(report(2)).setSweepIndex(sweep - 1)));
+    assertThat(restored.state().offsite().confirmedSequence())
+        .as("new keys need not wait")
+        .isPositive();
+    assertThat(restored.state().certificates(0, 1)).isEmpty();
+    accept(confirm(withNewBase(report(2)).setSweepIndex(sweep)));
     assertThat(restored.state().certificates(0, 1)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"drill forget", "forget drill", "drill forget copy"})
+  void givenArchiveThatHasAttested_whenItIsDamagedAndForgotten_thenTheCertificateNamesIt(
+      String steps) {
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+    rewrap();
+    accept(confirm(report(2).setBaseIndex(1).setLocation("/original")));
+    for (String step : steps.split(" ", -1)) {
+      if (step.equals("drill")) {
+        accept(failedDrill());
+      } else if (step.equals("forget")) {
+        forgetMainWithApproval();
+      } else {
+        long sweep = restored.state().offsite().sweepIndexOf("first");
+        accept(confirm(report(2).setBaseIndex(1).setLocation("/copy")));
+        accept(confirm(report(2).setBaseIndex(1).setLocation("/copy")));
+        accept(confirm(withNewBase(report(2)).setLocation("/copy").setSweepIndex(sweep)));
+      }
+    }
+
+    attest();
+
+    assertThat(restored.state().certificates(0, 1).get(0).skipped())
+        .containsExactly("archives/main");
+  }
+
+  @Test
+  void givenSoundArchive_whenABaseIsAnnounced_thenItOwesNoSweep() {
+    raiseRestoredTo(Feature.CHECKED_BASES.level());
+
+    accept(confirm(report(1).clearAuditSequence().clearChainHead().setNextBaseIndex(2)));
+
+    assertThat(restored.state().offsite().sweepIndexOf("first")).isZero();
   }
 
   @Test

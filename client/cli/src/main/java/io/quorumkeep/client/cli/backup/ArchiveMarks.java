@@ -132,8 +132,8 @@ final class ArchiveMarks {
         ? ("warning: the cluster still counts " + describe(copy) + ". If that is this archive,")
             + " run 'quorumkeep offsite forget' for it, and follow to an empty location"
         : ("The cluster does not count " + describe(copy) + " until it has a new base. If its")
-            + " archiver cannot add one, run 'quorumkeep offsite forget', and follow to an empty"
-            + " location.";
+            + " archiver cannot add one, run 'quorumkeep offsite forget', follow to an empty"
+            + " location, and then delete this one.";
   }
 
   private static String describe(OffsiteCopy copy) {

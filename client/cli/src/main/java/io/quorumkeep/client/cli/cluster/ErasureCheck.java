@@ -59,9 +59,13 @@ record ErasureCheck(
                   places.add(
                       "the skipped listener " + node + ": run 'erasure finalize' when it is back"));
     }
-    certificates.stream()
-        .filter(each -> isAfterCreation(each.getCompleteTime()))
-        .flatMap(each -> each.getForgottenArchivesList().stream())
+    Stream.concat(
+            certificates.stream()
+                .filter(each -> isAfterCreation(each.getCompleteTime()))
+                .flatMap(each -> each.getForgottenArchivesList().stream()),
+            cluster.getOffsite().getForgottenCopiesList().stream()
+                .filter(this::mayHaveErasedSecret)
+                .map(OffsiteCopy::getName))
         .distinct()
         .forEach(name -> places.add("the forgotten " + name + ": make sure that it is deleted"));
     cluster.getOffsite().getCopiesList().stream()
@@ -70,7 +74,7 @@ record ErasureCheck(
             each ->
                 places.add(
                     (each.getName() + ", which is not known to lack the erased secret: run 'backup")
-                        + " follow' until it has a new base, and see its log for what it cannot delete"));
+                        + " follow' of 0.5 or later, whose log says what it cannot delete"));
     cluster.getRestoresList().stream()
         .filter(each -> mayHaveOutlived(each))
         .forEach(
