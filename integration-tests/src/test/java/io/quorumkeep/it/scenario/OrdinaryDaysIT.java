@@ -168,8 +168,8 @@ class OrdinaryDaysIT {
     Path settings =
         Files.writeString(
             directory.resolve("lost.env"),
-            "QUORUMKEEP_NODES=%s\nQUORUMKEEP_CA=lost\nQUORUMKEEP_CERT=lost\nQUORUMKEEP_KEY=lost\n"
-                .formatted(cluster.addresses()));
+            "QUORUMKEEP_CA=lost\nQUORUMKEEP_CERT=lost\nQUORUMKEEP_KEY=lost\nQUORUMKEEP_NODES="
+                + cluster.addresses());
     assertThat(CommandRun.withSettings(settings, "backup", "verify", directory + "/live").output())
         .contains("without the cluster", "lost does not exist", "/state was changed");
     assertThat(refuse("backup verify @live")).contains("does not count");
