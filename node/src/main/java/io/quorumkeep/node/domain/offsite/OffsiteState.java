@@ -34,7 +34,11 @@ public record OffsiteState(
     List<OffsiteMark> forgotten,
     RecoveryKeys recoveryKeys,
     UsedArchives used) {
-  private static final int MAX_FORGOTTEN = 64;
+  public static final int MAX_FORGOTTEN = 64;
+
+  /** Stands for the archives beyond that bound. Its epochs are unknown, so it may hold any. */
+  private static final OffsiteMark OTHERS =
+      new OffsiteMark(OffsitePolicy.ARCHIVES + "(others)", "(others)", 0, 0, null, List.of(), "");
 
   public static final OffsiteState NONE =
       new OffsiteState(
@@ -293,10 +297,21 @@ public record OffsiteState(
         .findFirst();
   }
 
-  /** Remembers that an archive was declared gone. Beyond the bound, the first ones stay. */
-  public OffsiteState remembering(OffsiteMark gone) {
+  /**
+   * Remembers that an archive was declared gone.
+   *
+   * <p>Only a certificate empties the list, and an erasure waits for a lost archive until it is
+   * forgotten. So a full list must not refuse one. It records that there are others, except at
+   * feature level 16.
+   */
+  public OffsiteState remembering(OffsiteMark gone, boolean recordsOverflow) {
+    boolean isFull = forgotten.size() >= MAX_FORGOTTEN;
+    boolean hasOthers = forgotten.stream().map(OffsiteMark::copy).anyMatch(OTHERS.copy()::equals);
+    if (isFull && (hasOthers || !recordsOverflow)) {
+      return this;
+    }
     return withForgotten(
-        Stream.concat(forgotten.stream(), Stream.of(gone)).limit(MAX_FORGOTTEN).toList());
+        Stream.concat(forgotten.stream(), Stream.of(isFull ? OTHERS : gone)).toList());
   }
 
   public OffsiteState withoutForgotten(Predicate<OffsiteMark> settled) {

@@ -134,7 +134,9 @@ record OffsiteHandler(
         epochs(known),
         sequence -> {
           OffsiteState without = state.offsite().without(known::equals);
-          writes.offsite().put(guardsArchives() ? without.remembering(known) : without);
+          writes
+              .offsite()
+              .put(guardsArchives() ? without.remembering(known, checksBases()) : without);
           writes.offsite().forgotten(List.of(known));
           writes.erasure().archivesChanged(sequence, principal);
         });

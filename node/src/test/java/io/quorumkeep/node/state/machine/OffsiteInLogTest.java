@@ -347,6 +347,26 @@ class OffsiteInLogTest extends RestoreFixture {
     assertThat(restored.state().offsite().used().ids()).hasSizeBetween(1, UsedArchives.MAX);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "finalize forgetMany drill forget, true",
+    "finalize forgetMany forgetMany drill forget, true",
+    "forgetMany drill forget, false",
+  })
+  void givenFullListOfForgottenArchives_whenAnotherIsForgotten_thenLevel17NamesTheOthers(
+      String steps, boolean isNamed) {
+    after(steps);
+    List<OffsiteMark> forgotten = restored.state().offsite().forgotten();
+
+    eraseOnMembers();
+
+    assertThat(forgotten).hasSize(OffsiteState.MAX_FORGOTTEN + (isNamed ? 1 : 0));
+    assertThat(forgotten.get(forgotten.size() - 1).knownEpochs().isEmpty()).isEqualTo(isNamed);
+    assertThat(restored.state().certificates(0, 1).get(0).skipped().contains("archives/(others)"))
+        .isEqualTo(isNamed);
+    assertThat(restored.state().offsite().forgotten()).isEmpty();
+  }
+
   @Test
   void givenLevel16_whenAnArchiveIsDrilled_thenItsMarkIsWhat04WouldStore() {
     after("drill");
