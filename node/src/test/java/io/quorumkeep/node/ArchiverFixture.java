@@ -140,7 +140,6 @@ final class ArchiverFixture implements ArchivedCluster {
             Hashing.sha256(keys),
             Hashing.sha256(state));
     try {
-      target.write(BackupFiles.KEYS, out -> out.write(keys));
       target.write(BackupFiles.STATE, out -> out.write(state));
       target.write(
           BackupFiles.MANIFEST, out -> out.write(manifest.getBytes(StandardCharsets.UTF_8)));

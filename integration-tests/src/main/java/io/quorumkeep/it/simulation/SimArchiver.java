@@ -60,8 +60,7 @@ final class SimArchiver implements ArchivedCluster {
                 Duration.ofSeconds(!isAimed && random.chance(300) ? 1 : 3_600),
                 random.between(1, 3),
                 Duration.ofSeconds(bug == DisasterBug.BASE_NOT_REREAD ? 3_600 : 1),
-                // Runs are short. A write ends within a few latencies of the step that begins it.
-                Duration.ofNanos(5 * MAX_LATENCY_NANOS)));
+                /* writeGrace= */ Duration.ZERO));
   }
 
   /** A step cancels the others that were scheduled before it. */
@@ -123,8 +122,7 @@ final class SimArchiver implements ArchivedCluster {
   @Override
   public CompletableFuture<?> copyBackup(CreateBackupResponse backup, Folder target) {
     byte[] keys = backup.getSealedKeys().toByteArray();
-    return CompletableFuture.runAsync(() -> write(target, BackupFiles.KEYS, keys), this::later)
-        .thenCompose(written -> parts(backup.getBackup(), 0))
+    return parts(backup.getBackup(), 0)
         .thenAcceptAsync(
             parts -> {
               byte[] state = parts.toByteArray();

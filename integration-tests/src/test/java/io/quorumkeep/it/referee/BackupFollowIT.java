@@ -43,6 +43,7 @@ class BackupFollowIT {
     try (SeaweedS3Server s3 = new SeaweedS3Server(user)) {
       assertStoreContract(new DirectoryFolder(user.home()).createChild("contract"));
       assertStoreContract(s3.folder("contract"));
+      assertFenceKeepsNoHiddenSecret(s3.folder("fence"));
 
       S3Folder folder = s3.folder("keys");
       BackupArchive archive = new BackupArchive(folder);
@@ -101,6 +102,25 @@ class BackupFollowIT {
     assertThat(put(child, 0)).isTrue();
   }
 
+  /** The writer has missed the response. The fence turns its file into a noncurrent version. */
+  private static void assertFenceKeepsNoHiddenSecret(S3Folder folder) throws IOException {
+    folder.putIfAbsent(ObjectStore.BEGUN + "keys", new byte[0]);
+    folder.putIfAbsent("keys", new byte[1]);
+
+    assertThat(folder.fence()).isTrue();
+    folder.destroyNonEmpty();
+
+    assertThat(versions(folder)).allMatch(version -> version.size() == 0);
+    assertThat(folder.putIfAbsent("keys", new byte[1])).as("the retry").isFalse();
+  }
+
+  private static Iterable<ObjectVersion> versions(S3Folder folder) {
+    return folder
+        .client()
+        .listObjectVersionsPaginator(list -> list.bucket(folder.bucket()).prefix(folder.prefix()))
+        .versions();
+  }
+
   /** Retries as an archiver does: servers answer conflicting puts with 409 or 500. */
   private static boolean put(ObjectStore store, int writer) {
     return await()
@@ -140,12 +160,7 @@ class BackupFollowIT {
 
   private static void assertOnlySecretIsIn(ArchiveCatalog.Base base, S3Folder folder) {
     assertThat(base.oldestEpoch()).isGreaterThan(1);
-    assertThat(
-            folder
-                .client()
-                .listObjectVersionsPaginator(
-                    list -> list.bucket(folder.bucket()).prefix(folder.prefix()))
-                .versions())
+    assertThat(versions(folder))
         .extracting(ObjectVersion::key)
         .filteredOn(key -> key.endsWith("/keys") || key.contains("/epochs/"))
         .containsExactly(folder.prefix() + "bases/" + base.name() + "/keys");

@@ -33,6 +33,7 @@ record StoreContract(EmulatedStore store) {
             rule("of several conditional writes, one wins", this::conditionalWrites),
             rule("a large file appears whole or not at all", this::largeFiles),
             rule("a destroyed file leaves no version", this::versions),
+            rule("a fence stops a write in flight, and keeps no secret", this::fences),
             rule("a locked file is not reported as destroyed", this::locks),
             rule("a listing covers all pages", this::paging),
             rule("throttling, 5xx and lost responses are retried", this::retries),
@@ -112,6 +113,29 @@ record StoreContract(EmulatedStore store) {
 
     assertThat(keptKeys()).isZero();
     assertThat(folder.files()).containsExactly("keys.other");
+  }
+
+  private void fences() throws IOException {
+    ObjectStore folder = store.open("fences/monday");
+    folder.putSecret("finished", FIRST, () -> {});
+    assertThat(folder.fence()).isFalse();
+
+    // This writer's file has arrived, but it may still send it again.
+    folder.putIfAbsent(ObjectStore.BEGUN + "repeated", new byte[0]);
+    folder.putIfAbsent("repeated", FIRST);
+
+    folder.putSecret(
+        "keys",
+        FIRST,
+        () -> {
+          assertThat(folder.fence()).isTrue();
+          folder.destroyNonEmpty();
+        });
+
+    assertThat(folder.files()).doesNotContain("finished");
+    assertThat(folder.putIfAbsent("repeated", FIRST)).isFalse();
+    assertThat(folder.size("repeated")).isZero();
+    assertThat(folder.size("keys")).isZero();
   }
 
   private int keptKeys() throws IOException {

@@ -17,9 +17,10 @@ import java.util.regex.Pattern;
  * Deletes what the catalog no longer lists, in the background. An outdated catalog is safe to use:
  * what it has dropped never returns, and nothing newer than its newest base is touched.
  *
- * <p>Another archiver may have begun to write a base of the old epoch just before the catalog
- * dropped that epoch, and a listing does not show a write in flight. So an epoch counts as
- * destroyed only after a pass that began a grace period later.
+ * <p>Another archiver may have begun to write a secret just before the catalog dropped it, so each
+ * folder is fenced first: see {@link ObjectStore#putSecret}. An archiver of 0.4 ignores fences, and
+ * none stops a request that its sender has given up. So an epoch counts as destroyed only after a
+ * pass that began a grace period later.
  */
 final class ArchivePruner {
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
@@ -128,7 +129,6 @@ final class ArchivePruner {
    * @return why such objects are left
    */
   private List<IOException> destroyAllBut(List<ArchiveCatalog.Base> bases) throws IOException {
-    long newest = bases.get(bases.size() - 1).index();
     int needed = bases.get(0).oldestEpoch();
     List<IOException> postponed = new ArrayList<>();
     List<IOException> blocking = new ArrayList<>();
@@ -136,11 +136,12 @@ final class ArchivePruner {
     for (String name : folders.retainedChildren()) {
       Matcher parts = BASE_NAME.matcher(name);
       if (parts.matches()
-          && Long.parseLong(parts.group(1)) <= newest
+          && !ArchiveCatalog.isNewer(bases, Long.parseLong(parts.group(1)))
           && bases.stream().noneMatch(base -> base.name().equals(name))) {
         try {
-          destroyBase(folders.child(name));
-          deleteHidden(folders.child(name), postponed);
+          if (destroyBase(folders.child(name))) {
+            deleteHidden(folders.child(name), postponed);
+          }
         } catch (IOException e) {
           (holdsNothingBefore(needed, folders.child(name)) ? postponed : blocking).add(e);
         }
@@ -149,10 +150,8 @@ final class ArchivePruner {
     ObjectStore epochs = archive.store().createChild(BackupArchive.EPOCHS);
     for (long epoch : BackupArchive.numbers(epochs.retainedChildren())) {
       if (!ArchiveCatalog.needsKey(bases, epoch)) {
-        ObjectStore folder = epochs.child(BinaryFormat.padded(epoch));
         try {
-          folder.destroyAll("");
-          folder.remove();
+          destroy(epochs.child(BinaryFormat.padded(epoch)), "");
         } catch (IOException e) {
           (epoch >= needed ? postponed : blocking).add(e);
         }
@@ -173,10 +172,24 @@ final class ArchivePruner {
     }
   }
 
-  static void destroyBase(ObjectStore folder) throws IOException {
+  static boolean destroyBase(ObjectStore folder) throws IOException {
     folder.abandon(BackupFiles.STATE);
-    folder.destroyAll(BackupFiles.KEYS);
+    return destroy(folder, BackupFiles.KEYS);
+  }
+
+  /**
+   * Destroys the secrets, whose names start with {@code secrets}, and removes their folder.
+   *
+   * @return false if the folder stays, with only the empty files of a fence
+   */
+  private static boolean destroy(ObjectStore folder, String secrets) throws IOException {
+    if (folder.fence()) {
+      folder.destroyNonEmpty();
+      return false;
+    }
+    folder.destroyAll(secrets);
     folder.remove();
+    return true;
   }
 
   private long deleteSegmentsBefore(long first) throws IOException {

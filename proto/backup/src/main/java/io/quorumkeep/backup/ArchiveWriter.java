@@ -75,7 +75,7 @@ final class ArchiveWriter {
     }
     current = false;
     listedAt = clock.instant();
-    ArchiveSegment last = readHead();
+    ArchiveSegment last = archive.liveHead().orElse(null);
     if (last != null && last.isClosingMarker()) {
       throw new BackupException(
           "the archive "
@@ -97,6 +97,12 @@ final class ArchiveWriter {
     }
     head = last;
     current = true;
+  }
+
+  /** Reads the head, which another writer is known to have moved. */
+  void reload() throws IOException {
+    current = false;
+    refresh();
   }
 
   private void noteOtherWriter(ArchiveSegment last) {
@@ -122,23 +128,11 @@ final class ArchiveWriter {
     if (!archive.store().files().contains(BackupArchive.ID)) {
       throw new DisappearedException("the newest base", archive.store());
     }
-    ArchiveSegment latest = readHead();
+    ArchiveSegment latest = archive.liveHead().orElse(null);
     if (latest == null || !latest.catalog().newestBase().equals(last.catalog().newestBase())) {
       throw new IOException("another archiver has just replaced the newest base");
     }
     return true;
-  }
-
-  private @Nullable ArchiveSegment readHead() throws IOException {
-    try {
-      return archive.head().orElse(null);
-    } catch (BackupException e) {
-      // It was listed a moment ago, so the store has gone away, or it was just pruned.
-      if (e.getCause() instanceof NoSuchFileException missing) {
-        throw missing;
-      }
-      throw e;
-    }
   }
 
   /** Also proves that the store honors conditional puts: fencing depends on them. */

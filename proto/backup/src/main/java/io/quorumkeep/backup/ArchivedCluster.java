@@ -15,7 +15,7 @@ public interface ArchivedCluster {
 
   CompletableFuture<CreateBackupResponse> createBackup();
 
-  /** Writes the {@link BackupFiles} of a started backup into an existing, empty folder. */
+  /** Writes the state and the manifest of a started backup into a folder that has its keys. */
   CompletableFuture<?> copyBackup(CreateBackupResponse backup, Folder target);
 
   CompletableFuture<ConfirmOffsiteResponse> confirm(ConfirmOffsiteRequest request);

@@ -69,7 +69,7 @@ public final class Archiver {
    * @param name what the cluster calls the archive
    * @param newArchiveId random; used if the archive is new
    * @param baseInterval in log time
-   * @param writeGrace how long an erasure waits for the writes that another archiver has begun
+   * @param writeGrace how long an erasure waits for writes that no fence stops
    */
   public record Settings(
       String name,

@@ -6,9 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.Collection;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -72,6 +74,19 @@ public record BackupArchive(ObjectStore store) {
       }
     }
     return Optional.empty();
+  }
+
+  /** Like {@link #head}, for a writer, which retries if the segment goes away while it is read. */
+  Optional<ArchiveSegment> liveHead() throws IOException {
+    try {
+      return head();
+    } catch (BackupException e) {
+      // It was listed a moment ago, so the store has gone away, or it was just pruned.
+      if (e.getCause() instanceof NoSuchFileException missing) {
+        throw missing;
+      }
+      throw e;
+    }
   }
 
   public ArchiveSegment segment(long number) throws IOException {
@@ -146,8 +161,37 @@ public record BackupArchive(ObjectStore store) {
   /** Writes a key object. It is named after its content, so writers cannot conflict. */
   public ArchiveCatalog.EpochKey putKey(int epoch, byte[] sealed) throws IOException {
     String digest = BinaryFormat.sha256(sealed);
-    store.createChild(EPOCHS).createChild(BinaryFormat.padded(epoch)).putIfAbsent(digest, sealed);
+    store
+        .createChild(EPOCHS)
+        .createChild(BinaryFormat.padded(epoch))
+        .putSecret(digest, sealed, neededBy(bases -> ArchiveCatalog.needsKey(bases, epoch)));
     return new ArchiveCatalog.EpochKey(epoch, digest);
+  }
+
+  /** Creates the folder of a base, and writes its first file. */
+  ObjectStore putKeys(ArchiveCatalog.Base base, byte[] sealed) throws IOException {
+    ObjectStore folder = createFolder(base);
+    folder.putSecret(
+        BackupFiles.KEYS, sealed, neededBy(bases -> ArchiveCatalog.isNewer(bases, base.index())));
+    return folder;
+  }
+
+  /** {@link ArchivePruner} deletes by the same conditions, and neither becomes true again. */
+  private ObjectStore.Precondition neededBy(Predicate<List<ArchiveCatalog.Base>> isNeeded) {
+    return () -> {
+      if (!isNeeded.test(liveHead().map(last -> last.catalog().bases()).orElse(List.of()))) {
+        throw new SupersededException();
+      }
+    };
+  }
+
+  /** A secret was not written, because the archive no longer needs it. */
+  static final class SupersededException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    SupersededException() {
+      super("another archiver has added a newer base");
+    }
   }
 
   /** Creates the folder for the files of a base. */

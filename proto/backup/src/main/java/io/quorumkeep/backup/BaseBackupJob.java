@@ -76,17 +76,17 @@ final class BaseBackupJob {
     if (backup.base().oldestEpoch() < neededEpoch) {
       reset();
     } else {
-      copy.start(
-          copy.inBackground(() -> archive.createFolder(backup.base()))
-              .thenCompose(folder -> fill(folder, backup)));
+      copy.start(write(backup.base(), backup.response()));
     }
   }
 
-  private CompletableFuture<BackupDescription> fill(ObjectStore folder, Started backup) {
-    return cluster
-        .copyBackup(backup.response(), folder)
-        .thenCompose(copied -> copy.inBackground(() -> verify(backup.base())))
-        .exceptionallyCompose(failure -> copy.inBackground(() -> discard(folder, failure)));
+  private CompletableFuture<BackupDescription> write(
+      ArchiveCatalog.Base base, CreateBackupResponse response) {
+    return copy.inBackground(() -> archive.putKeys(base, response.getSealedKeys().toByteArray()))
+        .thenCompose(folder -> cluster.copyBackup(response, folder))
+        .thenCompose(copied -> copy.inBackground(() -> verify(base)))
+        .exceptionallyCompose(
+            failure -> copy.inBackground(() -> discard(archive.folderOf(base), failure)));
   }
 
   /**
@@ -96,7 +96,7 @@ final class BaseBackupJob {
   private BackupDescription verify(ArchiveCatalog.Base base) throws IOException {
     BackupDescription description = BaseReader.verifyNew(archive, base);
     ArchiveSegment head = archive.requireHead();
-    if (head.catalog().newestBase().filter(other -> other.index() >= base.index()).isPresent()) {
+    if (!ArchiveCatalog.isNewer(head.catalog().bases(), base.index())) {
       // Another archiver was faster, so this base will not be added.
       return description;
     }

@@ -110,7 +110,12 @@ final class LogShipper {
       next = next.withEpoch(epoch);
       // A base can overtake the log. The pruner has then run already, and the secret would stay.
       if (ArchiveCatalog.needsKey(catalog.bases(), epoch)) {
-        next = next.withKey(archive.putKey(epoch, response.getSealedKeys().toByteArray()));
+        try {
+          next = next.withKey(archive.putKey(epoch, response.getSealedKeys().toByteArray()));
+        } catch (BackupArchive.SupersededException e) {
+          writer.reload();
+          return false;
+        }
       }
     }
     writer.append(next, chunk);

@@ -3,10 +3,13 @@ package io.quorumkeep.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorumkeep.common.Hashing;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,22 +17,28 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ArchivePrunerTest {
   private static final String CLUSTER = "6f1f6a3e-9f5e-4f0e-8d6b-0a3c1c5a7e11";
   private static final String DIGEST = "0".repeat(64);
+  private static final byte[] SECRET = new byte[7];
   private static final Duration GRACE =
       new Archiver.Settings("main", "id", Duration.ofDays(1), 1).writeGrace();
 
   private final Set<String> locked = new HashSet<>();
   private final List<String> log = new ArrayList<>();
+  private final Path directory;
   private final BackupArchive archive;
   private final ArchivePruner pruner;
   private Instant now = Instant.EPOCH;
 
   ArchivePrunerTest(@TempDir Path directory) throws IOException {
+    this.directory = directory;
     ObjectStore store = new LockingStore(new DirectoryFolder(directory), locked);
     store.createChild(BackupArchive.LOG);
     archive = new BackupArchive(store);
@@ -103,6 +112,86 @@ class ArchivePrunerTest {
     assertThat(bases()).containsExactly(newest.name());
   }
 
+  @ParameterizedTest
+  @CsvSource({"bucket, bases", "bucket, epochs", "directory, bases", "directory, epochs"})
+  void givenWriterPausedAfterItsCheck_whenTheEpochIsReportedGone_thenItsSecretIsNeverStored(
+      String kind, String parent) throws IOException {
+    ArchiveCatalog.Base newest = write(3, 2);
+    ObjectStore store = kind.equals("bucket") ? archive.store() : new DirectoryFolder(directory);
+    boolean isBase = parent.equals(BackupArchive.BASES);
+    ObjectStore folder =
+        store.createChild(parent).createChild(isBase ? base(2, 1).name() : BinaryFormat.padded(1));
+    String file = isBase ? BackupFiles.KEYS : DIGEST;
+    folder.putSecret(file + ".finished", SECRET, () -> {});
+
+    Throwable refusal =
+        catchThrowable(
+            () ->
+                folder.putSecret(
+                    file,
+                    SECRET,
+                    () -> {
+                      if (pruner.oldestEpoch() == 2) {
+                        throw new BackupArchive.SupersededException();
+                      }
+                      prune(newest);
+                    }));
+
+    assertThat(pruner.oldestEpoch()).isEqualTo(2);
+    assertThat(secrets()).isEmpty();
+    assertThat(refusal).isInstanceOf(IOException.class);
+    pruner.runSoon();
+    pass(newest);
+    assertThat(Path.of(folder.toString())).doesNotExist();
+  }
+
+  @Test
+  void givenWriterPausedBeforeTheResponse_whenItSendsTheSecretAgain_thenItIsNotStored()
+      throws IOException {
+    ObjectStore folder = archive.createFolder(base(1, 1));
+    folder.putIfAbsent(ObjectStore.BEGUN + BackupFiles.KEYS, new byte[0]);
+    folder.putIfAbsent(BackupFiles.KEYS, SECRET);
+    prune(write(2, 2));
+    assertThat(pruner.oldestEpoch()).isEqualTo(2);
+
+    assertThat(folder.putIfAbsent(BackupFiles.KEYS, SECRET)).isFalse();
+
+    assertThat(secrets()).isEmpty();
+  }
+
+  @Test
+  void givenSecretThatWasWritten_whenPruned_thenNoFenceIsLeft() throws IOException {
+    archive.putKeys(base(1, 1), SECRET);
+    archive.putKey(1, SECRET);
+
+    prune(write(2, 2));
+
+    assertThat(bases()).hasSize(1);
+    assertThat(archive.store().child(BackupArchive.EPOCHS).children()).isEmpty();
+  }
+
+  @Test
+  void givenCatalogWithANewerBase_whenOldSecretsAreWritten_thenNoneIsStored() throws IOException {
+    ArchiveCatalog.Base newest = write(3, 2);
+    archive.put(
+        new ArchiveSegment(1, "", ArchiveCatalog.startingAt(newest).withBase(newest), "", null));
+
+    assertThatThrownBy(() -> archive.putKeys(base(2, 1), SECRET))
+        .isInstanceOf(BackupArchive.SupersededException.class);
+    assertThatThrownBy(() -> archive.putKey(2, SECRET))
+        .isInstanceOf(BackupArchive.SupersededException.class);
+
+    assertThat(secrets()).isEmpty();
+  }
+
+  private List<Path> secrets() throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files
+          .filter(file -> Files.isRegularFile(file) && file.toFile().length() == SECRET.length)
+          .toList();
+    }
+  }
+
   @Test
   void givenOldBaseThatHasComeBack_whenASweepIsAskedFor_thenItIsReportedOnlyOnceTheBaseIsGone()
       throws IOException {
@@ -143,20 +232,25 @@ class ArchivePrunerTest {
     return base;
   }
 
-  private ArchiveCatalog.Base write(long index, int epoch) throws IOException {
+  private static ArchiveCatalog.Base base(long index, int epoch) {
     BackupDescription description =
         new BackupDescription(
             CLUSTER, "example.org/test", Instant.EPOCH, 1, index, 1, DIGEST, 11, List.of(epoch));
-    ArchiveCatalog.Base base = new ArchiveCatalog.Base(description, DIGEST, 1);
+    return new ArchiveCatalog.Base(description, DIGEST, 1);
+  }
+
+  private ArchiveCatalog.Base write(long index, int epoch) throws IOException {
+    ArchiveCatalog.Base base = base(index, epoch);
     byte[] digest = Hashing.sha256(new byte[1]);
     ObjectStore folder = archive.createFolder(base);
     folder.putIfAbsent(BackupFiles.KEYS, new byte[1]);
     folder.putIfAbsent(
-        BackupFiles.MANIFEST, BackupFiles.manifestOf(description, digest, digest).getBytes(UTF_8));
+        BackupFiles.MANIFEST,
+        BackupFiles.manifestOf(base.description(), digest, digest).getBytes(UTF_8));
     return base;
   }
 
-  /** A directory that refuses to delete the files of some folders, as Object Lock does. */
+  /** A directory that writes secrets as a bucket does, and has Object Lock on some folders. */
   private record LockingStore(ObjectStore store, Set<String> locked) implements ObjectStore {
     @Override
     public void destroy(String file) throws IOException {

@@ -56,15 +56,7 @@ class LogShipperTest {
     ArchiveWriter writer = new ArchiveWriter(archive, "id", () -> Instant.EPOCH, segment -> {});
     archive.createFolder(baseOf(3)).putIfAbsent(BackupFiles.KEYS, new byte[1]);
     writer.append(ArchiveCatalog.startingAt(baseOf(1)).withBase(baseOf(3)), null);
-    Archiver.Ports ports =
-        new Archiver.Ports(
-            store,
-            new NewEpochInEachEntry(),
-            () -> Instant.EPOCH,
-            Runnable::run,
-            () -> {},
-            line -> {});
-    LogShipper shipper = new LogShipper(archive, writer, ports);
+    LogShipper shipper = shipper(archive, writer);
 
     for (int epoch = 2; epoch <= 4; epoch++) {
       ArchiveCatalog catalog = archive.requireHead().catalog();
@@ -77,6 +69,40 @@ class LogShipperTest {
         .containsExactly(4);
     assertThat(store.child(BackupArchive.EPOCHS).children())
         .containsExactly(BinaryFormat.padded(4));
+  }
+
+  @Test
+  void givenOutdatedCatalog_whenASecretArrivesThatWasErased_thenItIsNotStored(
+      @TempDir Path directory) throws IOException {
+    BackupArchive archive = new BackupArchive(new DirectoryFolder(directory));
+    ArchiveWriter writer = new ArchiveWriter(archive, "id", () -> Instant.EPOCH, segment -> {});
+    for (int epoch : List.of(1, 3)) {
+      archive.putKeys(baseOf(epoch), new byte[1]);
+    }
+    ArchiveCatalog outdated = ArchiveCatalog.startingAt(baseOf(1)).withBase(baseOf(1));
+    writer.append(outdated, null);
+    ArchiveCatalog erased = outdated.withBase(baseOf(3)).retaining(1, 3);
+    archive.put(new ArchiveSegment(2, archive.requireHead().digest(), erased, "", null));
+    LogShipper shipper = shipper(archive, writer);
+
+    shipper.request(outdated);
+    shipper.receive(outdated);
+
+    assertThat(directory.resolve("epochs/" + BinaryFormat.padded(2))).isEmptyDirectory();
+    assertThat(writer.catalog()).isEqualTo(erased);
+  }
+
+  private static LogShipper shipper(BackupArchive archive, ArchiveWriter writer) {
+    return new LogShipper(
+        archive,
+        writer,
+        new Archiver.Ports(
+            archive.store(),
+            new NewEpochInEachEntry(),
+            () -> Instant.EPOCH,
+            Runnable::run,
+            () -> {},
+            line -> {}));
   }
 
   private static ArchiveCatalog.Base baseOf(int epoch) {

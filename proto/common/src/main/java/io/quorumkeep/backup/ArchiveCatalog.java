@@ -135,6 +135,11 @@ public record ArchiveCatalog(
     return bases.isEmpty() || epoch > bases.get(0).newestEpoch();
   }
 
+  /** Whether a base at this log index can still be added to these. */
+  static boolean isNewer(List<Base> bases, long index) {
+    return bases.isEmpty() || index > bases.get(bases.size() - 1).index();
+  }
+
   /** Adds a base that is newer than all others. */
   ArchiveCatalog withBase(Base base) {
     // Another archiver may have pruned segments since this base began.

@@ -62,9 +62,28 @@ public record DirectoryFolder(Path path) implements ObjectStore {
   /** Uses a hard link, which fails if its name is taken. A rename would replace the file. */
   @Override
   public boolean putIfAbsent(String file, byte[] content) throws IOException {
+    return put(file, content, () -> {});
+  }
+
+  /**
+   * The temporary file announces the write. Once {@link #remove} has deleted it, it can be neither
+   * opened nor linked, so a directory needs no fence.
+   */
+  @Override
+  public void putSecret(String file, byte[] content, Precondition precondition) throws IOException {
+    put(file, content, precondition);
+  }
+
+  @Override
+  public boolean fence() {
+    return false;
+  }
+
+  private boolean put(String file, byte[] content, Precondition precondition) throws IOException {
     Path part = Files.createTempFile(path, file + ".", BackupFiles.PART);
     boolean created = true;
     try {
+      precondition.check();
       Files.write(part, content, StandardOpenOption.WRITE);
       Fsync.force(part);
       Files.createLink(path.resolve(file), part);

@@ -4,10 +4,23 @@ package io.quorumkeep.backup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** A folder that several writers can share, because it has a conditional put. Thread-safe. */
 public interface ObjectStore extends Folder {
+  /** The prefix of the empty marker that {@link #putSecret} writes first. */
+  String BEGUN = "begun.";
+
+  /** The prefix of the one that it writes last, also after a failure. */
+  String ENDED = "ended.";
+
+  /** Throws if a write must not happen. */
+  @FunctionalInterface
+  interface Precondition {
+    void check() throws IOException;
+  }
+
   /** A folder in this one. It need not exist. */
   ObjectStore child(String name);
 
@@ -32,6 +45,73 @@ public interface ObjectStore extends Folder {
    * @throws IOException if the outcome is unknown
    */
   boolean putIfAbsent(String file, byte[] content) throws IOException;
+
+  /**
+   * Writes a file that must not appear after another writer has destroyed this folder.
+   *
+   * <p>A process can pause for any time between a check and a write, and a listing does not show a
+   * write in flight. So this announces the write first, and checks afterward. The other writer
+   * first makes the precondition false for good, and then calls {@link #fence}. Either it finds the
+   * announcement and blocks the write, or the check fails.
+   *
+   * <p>The end is recorded too, because a client that has missed the response sends the file again.
+   * It takes a second marker, because a locked bucket would refuse to delete the first.
+   *
+   * @param file a name that no other writer uses
+   * @param content not empty
+   */
+  default void putSecret(String file, byte[] content, Precondition precondition)
+      throws IOException {
+    try {
+      putIfAbsent(BEGUN + file, new byte[0]);
+      precondition.check();
+      if (!putIfAbsent(file, content)) {
+        // The name was taken by a fence, or by this call's own retry.
+        precondition.check();
+      }
+    } catch (IOException | RuntimeException e) {
+      try {
+        putIfAbsent(ENDED + file, new byte[0]);
+      } catch (IOException left) {
+        e.addSuppressed(left);
+      }
+      throw e;
+    }
+    putIfAbsent(ENDED + file, new byte[0]);
+  }
+
+  /**
+   * Blocks each unfinished {@link #putSecret} in this folder, by replacing its file with an empty
+   * one.
+   *
+   * @return whether there is one. If so, the empty files must stay: use {@link #destroyNonEmpty}
+   */
+  default boolean fence() throws IOException {
+    Set<String> files = new TreeSet<>(files());
+    boolean isFenced = false;
+    for (String begun : files.stream().filter(name -> name.startsWith(BEGUN)).toList()) {
+      String file = begun.substring(BEGUN.length());
+      if (files.contains(ENDED + file)) {
+        // If this marker outlived the other, the write would look unfinished.
+        delete(begun);
+      } else {
+        isFenced = true;
+        if (!files.contains(file) || size(file) > 0) {
+          write(file, out -> {});
+        }
+      }
+    }
+    return isFenced;
+  }
+
+  /** Like {@link #destroyAll}, for all files but the empty ones. */
+  default void destroyNonEmpty() throws IOException {
+    for (String file : new TreeSet<>(files())) {
+      if (size(file) > 0) {
+        destroy(file);
+      }
+    }
+  }
 
   /**
    * Reads a small file, or its first {@code limit} bytes.

@@ -177,6 +177,12 @@ public class BucketFolder implements ObjectStore {
     destroyVersions(start, version -> true);
   }
 
+  /** The size of what is soft-deleted is not always known. */
+  @Override
+  public void destroyNonEmpty() throws IOException {
+    destroyVersions("", version -> version.size() > 0 || version.kind() == Kind.SOFT_DELETED);
+  }
+
   final void destroyVersions(String start, Predicate<Version> doomed) throws IOException {
     List<Version> softDeleted = deleteVersions(start, doomed);
     if (!softDeleted.isEmpty()) {

@@ -34,9 +34,14 @@ record BackupDownload(QuorumkeepAdmin admin, long bytesPerSecond, Progress progr
   }
 
   void writeTo(Folder folder, CreateBackupResponse begun) throws IOException {
+    folder.write(BackupFiles.KEYS, begun.getSealedKeys()::writeTo);
+    complete(folder, begun);
+  }
+
+  /** Writes the files that follow the keys. */
+  void complete(Folder folder, CreateBackupResponse begun) throws IOException {
     BackupDescription description = BackupDescription.parse(begun.getDescription());
     byte[] keys = begun.getSealedKeys().toByteArray();
-    folder.write(BackupFiles.KEYS, out -> out.write(keys));
     MessageDigest state = Hashing.newSha256();
     folder.write(
         BackupFiles.STATE,

@@ -105,7 +105,7 @@ final class RemoteCluster implements ArchivedCluster {
     return CompletableFuture.runAsync(
         () -> {
           try {
-            download.writeTo(target, backup);
+            download.complete(target, backup);
           } catch (IOException e) {
             throw new CompletionException(e);
           }

@@ -31,7 +31,7 @@ record ErasureCheck(
   /** What the cluster has no record of. */
   static final String UNCHECKED =
       "Not checked: backups of 'backup create' (run 'backup expire'), replicas of a bucket,"
-          + " clones, copies of a node's epoch"
+          + " delayed writes to an archive, clones, copies of a node's epoch"
           + " file, exported escrow copies, and material that clients have retrieved.";
 
   private static final Set<String> DELETIONS = Set.of("DESTROYED", "IMAGE_DELETED");
