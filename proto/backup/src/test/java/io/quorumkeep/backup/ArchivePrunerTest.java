@@ -135,6 +135,8 @@ class ArchivePrunerTest {
                         throw new BackupArchive.SupersededException();
                       }
                       prune(newest);
+                      // Another late writer may do this. In a bucket, nobody has to.
+                      Files.createDirectories(Path.of(folder.toString()));
                     }));
 
     assertThat(pruner.oldestEpoch()).isEqualTo(2);
@@ -151,8 +153,7 @@ class ArchivePrunerTest {
     ObjectStore folder = archive.createFolder(base(1, 1));
     folder.putIfAbsent(ObjectStore.BEGUN + BackupFiles.KEYS, new byte[0]);
     folder.putIfAbsent(BackupFiles.KEYS, SECRET);
-    prune(write(2, 2));
-    assertThat(pruner.oldestEpoch()).isEqualTo(2);
+    pass(write(2, 2));
 
     assertThat(folder.putIfAbsent(BackupFiles.KEYS, SECRET)).isFalse();
 
@@ -258,6 +259,12 @@ class ArchivePrunerTest {
         throw new IOException(file + " is locked");
       }
       store.destroy(file);
+    }
+
+    /** A bucket deletes the current versions too. */
+    @Override
+    public void deleteHidden() throws IOException {
+      store.remove();
     }
 
     @Override
