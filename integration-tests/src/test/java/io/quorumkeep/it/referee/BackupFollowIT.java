@@ -102,13 +102,15 @@ class BackupFollowIT {
     assertThat(put(child, 0)).isTrue();
   }
 
-  /** The writer has missed the response. The fence turns its file into a noncurrent version. */
+  /** The writer has missed the response, and a lifecycle rule has hidden its file. */
   private static void assertFenceKeepsNoHiddenSecret(S3Folder folder) throws IOException {
     folder.putIfAbsent(ObjectStore.BEGUN + "keys", new byte[0]);
     folder.putIfAbsent("keys", new byte[1]);
+    folder
+        .client()
+        .deleteObject(hide -> hide.bucket(folder.bucket()).key(folder.prefix() + "keys"));
 
     assertThat(folder.fence()).isTrue();
-    folder.destroyNonEmpty();
 
     assertThat(versions(folder)).allMatch(version -> version.size() == 0);
     assertThat(folder.putIfAbsent("keys", new byte[1])).as("the retry").isFalse();

@@ -124,13 +124,7 @@ record StoreContract(EmulatedStore store) {
     folder.putIfAbsent(ObjectStore.BEGUN + "repeated", new byte[0]);
     folder.putIfAbsent("repeated", FIRST);
 
-    folder.putSecret(
-        "keys",
-        FIRST,
-        () -> {
-          assertThat(folder.fence()).isTrue();
-          folder.destroyNonEmpty();
-        });
+    folder.putSecret("keys", FIRST, () -> assertThat(folder.fence()).isTrue());
 
     assertThat(folder.files()).doesNotContain("finished");
     assertThat(folder.putIfAbsent("repeated", FIRST)).isFalse();

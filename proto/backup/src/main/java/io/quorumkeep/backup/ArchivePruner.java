@@ -184,7 +184,6 @@ final class ArchivePruner {
    */
   private static boolean destroy(ObjectStore folder, String secrets) throws IOException {
     if (folder.fence()) {
-      folder.destroyNonEmpty();
       return false;
     }
     folder.destroyAll(secrets);

@@ -31,6 +31,7 @@ class ArchivePrunerTest {
       new Archiver.Settings("main", "id", Duration.ofDays(1), 1).writeGrace();
 
   private final Set<String> locked = new HashSet<>();
+  private final Set<String> resent = new HashSet<>();
   private final List<String> log = new ArrayList<>();
   private final Path directory;
   private final BackupArchive archive;
@@ -39,7 +40,7 @@ class ArchivePrunerTest {
 
   ArchivePrunerTest(@TempDir Path directory) throws IOException {
     this.directory = directory;
-    ObjectStore store = new LockingStore(new DirectoryFolder(directory), locked);
+    ObjectStore store = new LockingStore(new DirectoryFolder(directory), locked, resent);
     store.createChild(BackupArchive.LOG);
     archive = new BackupArchive(store);
     pruner =
@@ -122,7 +123,7 @@ class ArchivePrunerTest {
     ObjectStore folder =
         store.createChild(parent).createChild(isBase ? base(2, 1).name() : BinaryFormat.padded(1));
     String file = isBase ? BackupFiles.KEYS : DIGEST;
-    folder.putSecret(file + ".finished", SECRET, () -> {});
+    folder.putSecret(file + "-finished", SECRET, () -> {});
 
     Throwable refusal =
         catchThrowable(
@@ -161,9 +162,34 @@ class ArchivePrunerTest {
   }
 
   @Test
+  void givenUnfinishedSecretThatIsRetained_whenPruned_thenItIsNeitherOverwrittenNorReportedGone()
+      throws IOException {
+    ObjectStore folder = archive.createFolder(lock(base(1, 1)));
+    folder.putIfAbsent(ObjectStore.BEGUN + BackupFiles.KEYS, new byte[0]);
+    folder.putIfAbsent(BackupFiles.KEYS, SECRET);
+
+    prune(write(2, 2));
+
+    assertThat(pruner.oldestEpoch()).isZero();
+    assertThat(secrets()).hasSize(1);
+  }
+
+  @Test
+  void givenSecretThatArrivesJustBeforeItsFence_whenFenced_thenItFails() throws IOException {
+    ObjectStore folder = archive.createFolder(base(1, 1));
+    folder.putIfAbsent(ObjectStore.BEGUN + BackupFiles.KEYS, new byte[0]);
+    folder.putIfAbsent(BackupFiles.KEYS, SECRET);
+    resent.add(folder.toString());
+
+    assertThatThrownBy(folder::fence).hasMessageContaining("has just written");
+  }
+
+  @Test
   void givenSecretThatWasWritten_whenPruned_thenNoFenceIsLeft() throws IOException {
     archive.putKeys(base(1, 1), SECRET);
     archive.putKey(1, SECRET);
+    // On Google, this stands for a soft-deleted marker.
+    archive.folderOf(base(1, 1)).putIfAbsent("begun.keys.retained-until-1-1", new byte[0]);
 
     prune(write(2, 2));
 
@@ -251,14 +277,21 @@ class ArchivePrunerTest {
     return base;
   }
 
-  /** A directory that writes secrets as a bucket does, and has Object Lock on some folders. */
-  private record LockingStore(ObjectStore store, Set<String> locked) implements ObjectStore {
+  /**
+   * A directory that writes secrets as a bucket does, with Object Lock on some folders, and a
+   * writer that resends its secret to others.
+   */
+  private record LockingStore(ObjectStore store, Set<String> locked, Set<String> resent)
+      implements ObjectStore {
     @Override
     public void destroy(String file) throws IOException {
       if (locked.contains(toString())) {
         throw new IOException(file + " is locked");
       }
       store.destroy(file);
+      if (resent.contains(toString())) {
+        store.putIfAbsent(file, SECRET);
+      }
     }
 
     /** A bucket deletes the current versions too. */
@@ -269,12 +302,12 @@ class ArchivePrunerTest {
 
     @Override
     public ObjectStore child(String name) {
-      return new LockingStore(store.child(name), locked);
+      return new LockingStore(store.child(name), locked, resent);
     }
 
     @Override
     public ObjectStore createChild(String name) throws IOException {
-      return new LockingStore(store.createChild(name), locked);
+      return new LockingStore(store.createChild(name), locked, resent);
     }
 
     @Override

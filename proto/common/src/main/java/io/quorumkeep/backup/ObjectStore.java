@@ -57,7 +57,7 @@ public interface ObjectStore extends Folder {
    * <p>The end is recorded too, because a client that has missed the response sends the file again.
    * It takes a second marker, because a locked bucket would refuse to delete the first.
    *
-   * @param file a name that no other writer uses
+   * @param file a name without a dot, which no other writer uses
    * @param content not empty
    */
   default void putSecret(String file, byte[] content, Precondition precondition)
@@ -81,27 +81,31 @@ public interface ObjectStore extends Folder {
   }
 
   /**
-   * Blocks each unfinished {@link #putSecret} in this folder, by replacing its file with an empty
-   * one.
+   * Blocks each unfinished {@link #putSecret} in this folder, by putting an empty file in its
+   * place.
    *
-   * @return whether there is one. If so, the empty files must stay: use {@link #destroyNonEmpty}
+   * @return whether there is one. If so, all but the empty files are destroyed, and those must stay
    */
   default boolean fence() throws IOException {
-    Set<String> files = new TreeSet<>(files());
-    boolean isFenced = false;
-    for (String begun : files.stream().filter(name -> name.startsWith(BEGUN)).toList()) {
-      String file = begun.substring(BEGUN.length());
-      if (files.contains(ENDED + file)) {
-        // If this marker outlived the other, the write would look unfinished.
-        delete(begun);
-      } else {
-        isFenced = true;
-        if (!files.contains(file) || size(file) > 0) {
-          write(file, out -> {});
-        }
+    Set<String> files = files();
+    List<String> unfinished =
+        files.stream()
+            .filter(name -> name.startsWith(BEGUN))
+            .map(name -> name.substring(BEGUN.length()))
+            .filter(file -> !file.contains(".") && !files.contains(ENDED + file))
+            .sorted()
+            .toList();
+    if (unfinished.isEmpty()) {
+      return false;
+    }
+    // Azure would keep a secret that is overwritten as a snapshot, which no listing here shows.
+    destroyNonEmpty();
+    for (String file : unfinished) {
+      if (!putIfAbsent(file, new byte[0]) && size(file) > 0) {
+        throw new IOException("another archiver has just written " + this + "/" + file);
       }
     }
-    return isFenced;
+    return true;
   }
 
   /** Like {@link #destroyAll}, for all files but the empty ones. */

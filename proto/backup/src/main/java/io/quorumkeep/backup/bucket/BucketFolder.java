@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -248,10 +249,13 @@ public class BucketFolder implements ObjectStore {
     }
   }
 
-  /** Takes the newest version away, and not what the bucket keeps of earlier backups. */
+  /**
+   * Takes the newest version away, and not what the bucket keeps of earlier backups. It goes by
+   * name, so that a {@link #BEGUN} marker does not outlive its {@link #ENDED}.
+   */
   @Override
   public void remove() throws IOException {
-    for (String file : files()) {
+    for (String file : new TreeSet<>(files())) {
       Version newest = objects.head(prefix + file);
       try {
         objects.delete(newest);
