@@ -67,7 +67,7 @@ public record OffsiteMark(
   }
 
   /** A copy has the same ID, but its sweep says nothing about a damaged original elsewhere. */
-  public boolean speaksFor(OffsiteMark forgotten) {
+  public boolean supersedes(OffsiteMark forgotten) {
     return archiveId.equals(forgotten.archiveId)
         && principal.equals(forgotten.principal)
         && (forgotten.archive.sweepIndex() == 0

@@ -223,12 +223,13 @@ public record OffsiteState(
 
   /** Remembers how far an archive was, and no longer relies on the epochs that it has reported. */
   public OffsiteState mayBeRolledBack(String archiveId, long index) {
-    UnaryOperator<OffsiteMark> doubt =
+    UnaryOperator<OffsiteMark> requireSweep =
         mark ->
             mark.archiveId().equals(archiveId)
                 ? mark.with(mark.archive().reaching(mark.sequence()).withSweepIndex(index))
                 : mark;
-    return changing(archiveId, doubt).withForgotten(forgotten.stream().map(doubt).toList());
+    return changing(archiveId, requireSweep)
+        .withForgotten(forgotten.stream().map(requireSweep).toList());
   }
 
   /** The sweep that an archive owes under any present or forgotten name; 0 if there is none. */

@@ -201,7 +201,7 @@ record OffsiteHandler(
             writes.offsite().put(state.offsite().without(known::equals));
           }
           // An archive that registers again reports its epochs itself.
-          writes.offsite().put(state.offsite().withoutForgotten(report::speaksFor));
+          writes.offsite().put(state.offsite().withoutForgotten(report::supersedes));
           store(confirm, report);
           writes.offsite().changed();
           writes.erasure().archivesChanged(sequence, principal);
