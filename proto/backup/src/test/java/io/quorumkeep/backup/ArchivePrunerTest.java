@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,7 +33,7 @@ class ArchivePrunerTest {
       new Archiver.Settings("main", "id", Duration.ofDays(1), 1).writeGrace();
 
   private final Set<String> locked = new HashSet<>();
-  private final Set<String> resent = new HashSet<>();
+  private final Map<String, byte[]> arriving = new HashMap<>();
   private final List<String> log = new ArrayList<>();
   private final Path directory;
   private final BackupArchive archive;
@@ -40,7 +42,7 @@ class ArchivePrunerTest {
 
   ArchivePrunerTest(@TempDir Path directory) throws IOException {
     this.directory = directory;
-    ObjectStore store = new LockingStore(new DirectoryFolder(directory), locked, resent);
+    ObjectStore store = new LockingStore(new DirectoryFolder(directory), locked, arriving);
     store.createChild(BackupArchive.LOG);
     archive = new BackupArchive(store);
     pruner =
@@ -179,9 +181,20 @@ class ArchivePrunerTest {
     ObjectStore folder = archive.createFolder(base(1, 1));
     folder.putIfAbsent(ObjectStore.BEGUN + BackupFiles.KEYS, new byte[0]);
     folder.putIfAbsent(BackupFiles.KEYS, SECRET);
-    resent.add(folder.toString());
+    arriving.put(BackupFiles.KEYS, SECRET);
 
     assertThatThrownBy(folder::fence).hasMessageContaining("has just written");
+  }
+
+  @Test
+  void givenWriteThatEndsWhileItIsFenced_whenFenced_thenTheFolderMustBeDestroyedWhole()
+      throws IOException {
+    ObjectStore folder = archive.createFolder(base(1, 1));
+    folder.putIfAbsent(ObjectStore.BEGUN + BackupFiles.KEYS, new byte[0]);
+    folder.putIfAbsent(BackupFiles.KEYS, SECRET);
+    arriving.put(ObjectStore.ENDED + BackupFiles.KEYS, new byte[0]);
+
+    assertThat(folder.fence()).isFalse();
   }
 
   @Test
@@ -279,9 +292,9 @@ class ArchivePrunerTest {
 
   /**
    * A directory that writes secrets as a bucket does, with Object Lock on some folders, and a
-   * writer that resends its secret to others.
+   * writer whose files arrive right after a deletion.
    */
-  private record LockingStore(ObjectStore store, Set<String> locked, Set<String> resent)
+  private record LockingStore(ObjectStore store, Set<String> locked, Map<String, byte[]> arriving)
       implements ObjectStore {
     @Override
     public void destroy(String file) throws IOException {
@@ -289,8 +302,8 @@ class ArchivePrunerTest {
         throw new IOException(file + " is locked");
       }
       store.destroy(file);
-      if (resent.contains(toString())) {
-        store.putIfAbsent(file, SECRET);
+      for (Map.Entry<String, byte[]> late : arriving.entrySet()) {
+        store.putIfAbsent(late.getKey(), late.getValue());
       }
     }
 
@@ -302,12 +315,12 @@ class ArchivePrunerTest {
 
     @Override
     public ObjectStore child(String name) {
-      return new LockingStore(store.child(name), locked, resent);
+      return new LockingStore(store.child(name), locked, arriving);
     }
 
     @Override
     public ObjectStore createChild(String name) throws IOException {
-      return new LockingStore(store.createChild(name), locked, resent);
+      return new LockingStore(store.createChild(name), locked, arriving);
     }
 
     @Override

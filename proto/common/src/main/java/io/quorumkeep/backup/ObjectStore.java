@@ -87,6 +87,14 @@ public interface ObjectStore extends Folder {
    * @return whether there is one. If so, all but the empty files are destroyed, and those must stay
    */
   default boolean fence() throws IOException {
+    if (!fenceOnce()) {
+      return false;
+    }
+    // Just before the fence, the secret may have arrived and been soft-deleted by another writer.
+    return fenceOnce();
+  }
+
+  private boolean fenceOnce() throws IOException {
     Set<String> files = files();
     List<String> unfinished =
         files.stream()
