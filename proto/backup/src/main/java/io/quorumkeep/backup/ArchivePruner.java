@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
  *
  * <p>Another archiver may have begun to write a secret just before the catalog dropped it, so each
  * folder is fenced first: see {@link ObjectStore#putSecret}. An archiver of 0.4 ignores fences, and
- * none stops a request that its sender has given up. So an epoch counts as destroyed only after a
- * pass that began a grace period later.
+ * a fence cannot stop a request that its sender has abandoned. So an epoch counts as destroyed only
+ * after a pass that began a grace period later.
  */
 final class ArchivePruner {
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);

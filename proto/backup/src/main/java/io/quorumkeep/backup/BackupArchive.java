@@ -76,7 +76,7 @@ public record BackupArchive(ObjectStore store) {
     return Optional.empty();
   }
 
-  /** Like {@link #head}, for a writer, which retries if the segment goes away while it is read. */
+  /** Like {@link #head}, but a segment that disappears while it is read is a retryable error. */
   Optional<ArchiveSegment> liveHead() throws IOException {
     try {
       return head();

@@ -250,8 +250,8 @@ public class BucketFolder implements ObjectStore {
   }
 
   /**
-   * Takes the newest version away, and not what the bucket keeps of earlier backups. It goes by
-   * name, so that a {@link #BEGUN} marker does not outlive its {@link #ENDED}.
+   * Takes the newest version away, and not what the bucket keeps of earlier backups. It deletes in
+   * alphabetical order, so that a {@link #BEGUN} marker does not outlive its {@link #ENDED}.
    */
   @Override
   public void remove() throws IOException {
