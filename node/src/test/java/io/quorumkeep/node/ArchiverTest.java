@@ -590,6 +590,31 @@ class ArchiverTest {
     assertThat(archive.store().child("bases").children()).containsExactly(first.name());
   }
 
+  @Test
+  void givenArchiverPausedInsideItsWrite_whenAnotherPrunesThatBase_thenNoSecretArrivesAndItGoesOn()
+      throws IOException {
+    PausingStore store = new PausingStore();
+    ArchiverFixture paused = new ArchiverFixture(node, store.around(archive.store()), 1);
+    ArchiverFixture other = newArchiver(1);
+    store.duringPause =
+        folder -> {
+          createKey();
+          other.runUntil(() -> Files.notExists(folder));
+          // Another late writer may do this, so a missing folder must not be what stops the write.
+          Files.createDirectory(folder);
+        };
+    node.advance(Duration.ofDays(2));
+    createKey();
+
+    paused.runUntil(() -> store.secretArrived != null);
+
+    assertThat(store.resumed).as("%s", paused.log).isTrue();
+    assertThat(store.secretArrived).isFalse();
+    createKey();
+    paused.catchUp();
+    assertRestoresEverything();
+  }
+
   /** The stale archiver's segments continue each other, so only the head contradicts them. */
   @ParameterizedTest
   @ValueSource(ints = {1, 3})

@@ -153,9 +153,7 @@ class ArchivePrunerTest {
   @Test
   void givenWriterPausedBeforeTheResponse_whenItSendsTheSecretAgain_thenItIsNotStored()
       throws IOException {
-    ObjectStore folder = archive.createFolder(base(1, 1));
-    folder.putIfAbsent(ObjectStore.BEGUN + BackupFiles.KEYS, new byte[0]);
-    folder.putIfAbsent(BackupFiles.KEYS, SECRET);
+    ObjectStore folder = writeWithoutEnd(base(1, 1));
     pass(write(2, 2));
 
     assertThat(folder.putIfAbsent(BackupFiles.KEYS, SECRET)).isFalse();
@@ -166,9 +164,7 @@ class ArchivePrunerTest {
   @Test
   void givenUnfinishedSecretThatIsRetained_whenPruned_thenItIsNeitherOverwrittenNorReportedGone()
       throws IOException {
-    ObjectStore folder = archive.createFolder(lock(base(1, 1)));
-    folder.putIfAbsent(ObjectStore.BEGUN + BackupFiles.KEYS, new byte[0]);
-    folder.putIfAbsent(BackupFiles.KEYS, SECRET);
+    writeWithoutEnd(lock(base(1, 1)));
 
     prune(write(2, 2));
 
@@ -178,9 +174,7 @@ class ArchivePrunerTest {
 
   @Test
   void givenSecretThatArrivesJustBeforeItsFence_whenFenced_thenItFails() throws IOException {
-    ObjectStore folder = archive.createFolder(base(1, 1));
-    folder.putIfAbsent(ObjectStore.BEGUN + BackupFiles.KEYS, new byte[0]);
-    folder.putIfAbsent(BackupFiles.KEYS, SECRET);
+    ObjectStore folder = writeWithoutEnd(base(1, 1));
     arriving.put(BackupFiles.KEYS, SECRET);
 
     assertThatThrownBy(folder::fence).hasMessageContaining("has just written");
@@ -189,9 +183,7 @@ class ArchivePrunerTest {
   @Test
   void givenWriteThatEndsWhileItIsFenced_whenFenced_thenTheFolderMustBeDestroyedWhole()
       throws IOException {
-    ObjectStore folder = archive.createFolder(base(1, 1));
-    folder.putIfAbsent(ObjectStore.BEGUN + BackupFiles.KEYS, new byte[0]);
-    folder.putIfAbsent(BackupFiles.KEYS, SECRET);
+    ObjectStore folder = writeWithoutEnd(base(1, 1));
     arriving.put(ObjectStore.ENDED + BackupFiles.KEYS, new byte[0]);
 
     assertThat(folder.fence()).isFalse();
@@ -224,14 +216,6 @@ class ArchivePrunerTest {
     assertThat(secrets()).isEmpty();
   }
 
-  private List<Path> secrets() throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      return files
-          .filter(file -> Files.isRegularFile(file) && file.toFile().length() == SECRET.length)
-          .toList();
-    }
-  }
-
   @Test
   void givenOldBaseThatHasComeBack_whenASweepIsAskedFor_thenItIsReportedOnlyOnceTheBaseIsGone()
       throws IOException {
@@ -250,6 +234,22 @@ class ArchivePrunerTest {
     assertThat(bases()).containsExactly(newest.name());
     assertThat(pruner.sweptFor(catalog)).isEqualTo(7);
     assertThat(pruner.sweptFor(catalog.withOldestEpoch(3))).as("a false claim").isZero();
+  }
+
+  /** The secret has arrived, but its writer has not recorded the end. */
+  private ObjectStore writeWithoutEnd(ArchiveCatalog.Base base) throws IOException {
+    ObjectStore folder = archive.createFolder(base);
+    folder.putIfAbsent(ObjectStore.BEGUN + BackupFiles.KEYS, new byte[0]);
+    folder.putIfAbsent(BackupFiles.KEYS, SECRET);
+    return folder;
+  }
+
+  private List<Path> secrets() throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
+      return files
+          .filter(file -> Files.isRegularFile(file) && file.toFile().length() == SECRET.length)
+          .toList();
+    }
   }
 
   private void prune(ArchiveCatalog.Base retained) {
