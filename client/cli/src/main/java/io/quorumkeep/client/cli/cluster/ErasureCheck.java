@@ -34,6 +34,9 @@ record ErasureCheck(
           + " delayed writes to an archive, clones, copies of a node's epoch"
           + " file, exported escrow copies, and material that clients have retrieved.";
 
+  /** The cluster's name for the forgotten archives that do not fit into its list. */
+  private static final String OTHER_ARCHIVES = "archives/(others)";
+
   private static final Set<String> DELETIONS = Set.of("DESTROYED", "IMAGE_DELETED");
 
   /** Each place, and what removes the key from there. */
@@ -67,7 +70,7 @@ record ErasureCheck(
                 .filter(this::mayHaveErasedSecret)
                 .map(OffsiteCopy::getName))
         .distinct()
-        .forEach(name -> places.add("the forgotten " + name + ": make sure that it is deleted"));
+        .forEach(name -> places.add(forgotten(name)));
     cluster.getOffsite().getCopiesList().stream()
         .filter(this::mayHaveErasedSecret)
         .forEach(
@@ -87,6 +90,13 @@ record ErasureCheck(
                             : ": delete them, and run 'cluster accept-loss"
                                 + " --deleted-cluster ID'")));
     return places;
+  }
+
+  private static String forgotten(String archive) {
+    return archive.equals(OTHER_ARCHIVES)
+        ? "further forgotten archives, which the FORGET_BACKUP_ARCHIVE audit records name: make"
+            + " sure that they are deleted"
+        : "the forgotten " + archive + ": make sure that it is deleted";
   }
 
   /** An archive can be rolled back after it has attested, or be registered with an old base. */

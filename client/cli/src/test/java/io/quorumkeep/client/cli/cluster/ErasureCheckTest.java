@@ -17,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The key was created at time 10, and destroyed at time 20. */
 class ErasureCheckTest {
@@ -73,6 +74,21 @@ class ErasureCheckTest {
 
     certificates.add(turnedAt(22).build());
     assertThat(places()).singleElement().asString().contains("archives/main");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void givenMoreForgottenArchivesThanAreListed_whenChecked_thenTheAuditRecordsAreNamed(
+      boolean beforeErasure) {
+    ErasureCertificate.Builder certificate = turnedAt(21).setEpoch(2);
+    if (beforeErasure) {
+      certificate.addForgottenArchives("archives/(others)");
+    } else {
+      offsite.addForgottenCopiesBuilder().setName("archives/(others)").setArchiveId("(others)");
+    }
+    certificates.add(certificate.build());
+
+    assertThat(places()).singleElement().asString().contains("FORGET_BACKUP_ARCHIVE");
   }
 
   @Test
