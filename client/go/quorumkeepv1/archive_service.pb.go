@@ -1013,7 +1013,7 @@ type PlannedRecovery struct {
 	State KeyState `protobuf:"varint,3,opt,name=state,proto3,enum=quorumkeep.v1.KeyState" json:"state,omitempty"`
 	// Why it cannot be recovered; empty if it can.
 	Problem string `protobuf:"bytes,4,opt,name=problem,proto3" json:"problem,omitempty"`
-	// An erasure covers it, so no backup can recover it.
+	// An erasure covers it, so the cluster refuses to recover it from any backup.
 	Erased        bool `protobuf:"varint,5,opt,name=erased,proto3" json:"erased,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

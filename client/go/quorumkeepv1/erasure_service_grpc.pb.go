@@ -33,8 +33,9 @@ const (
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 //
 // Crypto-shreds destroyed key versions. Live material is rewrapped under a new epoch secret, and
-// every member overwrites the old one, so copies of destroyed material in logs, snapshots or
-// backups can no longer be decrypted.
+// the members and the registered backup archives destroy the old one. Copies of destroyed material
+// in their logs and snapshots can then no longer be decrypted. Any other backup has its own copy of
+// the old secret, which an operator must destroy.
 type ErasureServiceClient interface {
 	// Starts an erasure and returns immediately; poll GetErasure for progress. Requires
 	// FINALIZE_DESTRUCTION on "*". Fails with ERASURE_RUNNING if one is in progress.
@@ -89,8 +90,9 @@ func (c *erasureServiceClient) ListErasures(ctx context.Context, in *ListErasure
 // for forward compatibility.
 //
 // Crypto-shreds destroyed key versions. Live material is rewrapped under a new epoch secret, and
-// every member overwrites the old one, so copies of destroyed material in logs, snapshots or
-// backups can no longer be decrypted.
+// the members and the registered backup archives destroy the old one. Copies of destroyed material
+// in their logs and snapshots can then no longer be decrypted. Any other backup has its own copy of
+// the old secret, which an operator must destroy.
 type ErasureServiceServer interface {
 	// Starts an erasure and returns immediately; poll GetErasure for progress. Requires
 	// FINALIZE_DESTRUCTION on "*". Fails with ERASURE_RUNNING if one is in progress.

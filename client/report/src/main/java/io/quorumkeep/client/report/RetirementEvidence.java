@@ -32,7 +32,8 @@ final class RetirementEvidence {
         fact ->
             attested.getOrDefault(fact.detail("epoch"), new ArrayList<>()).add(fact.sequence()));
     section.note(
-        "A certificate covers no escrow copy, and only the backup archives that it names.");
+        "A certificate covers no escrow copy, and only the backup archives that have attested."
+            + " It does not cover replicas of those, or writes that reach them later.");
     section.events(
         "Suspensions and revocations",
         fact -> fact.did("SUSPEND_KEY", "REACTIVATE_KEY", "REVOKE_KEY"));

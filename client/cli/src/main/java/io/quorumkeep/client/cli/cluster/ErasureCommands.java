@@ -78,7 +78,11 @@ public final class ErasureCommands {
     }
     String epoch = "epoch-" + before.getEpoch();
     invocation.confirm(
-        coverage + " The secret of " + epoch + " is then overwritten everywhere.", epoch);
+        coverage
+            + " The members and the registered archives then destroy the secret of "
+            + epoch
+            + ".",
+        epoch);
     return invocation.call(ErasureServiceGrpc.getFinalizeDestructionMethod());
   }
 

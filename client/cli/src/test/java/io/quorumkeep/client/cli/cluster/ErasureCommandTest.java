@@ -102,7 +102,7 @@ class ErasureCommandTest {
   @Test
   void givenAnotherAnswer_whenAsked_thenNothingIsDone() {
     assertThat(cli.atTerminal("epoch-4\n").run("erasure", "finalize")).isEqualTo(1);
-    assertThat(cli.err()).contains("The secret of epoch-3 is then overwritten everywhere.");
+    assertThat(cli.err()).contains("registered archives then destroy the secret of epoch-3.");
     assertThat(cluster.requests(FinalizeDestructionRequest.class)).isEmpty();
     assertThat(CliRun.of(cluster, home).run("erasure", "finalize")).isEqualTo(1);
     assertThat(cluster.requests(FinalizeDestructionRequest.class)).isEmpty();
