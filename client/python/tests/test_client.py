@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 import quorumkeep
-from fakes import HEADER, PATIENCE, VERSION
+from fakes import HEADER, PATIENCE, VERSION, TcpServer
 from quorumkeep.v1.services import KeyService
 
 
@@ -64,6 +64,28 @@ def test_given_busy_threads_when_closing_at_any_moment_then_each_gets_cancelled(
                 client.encrypt("pay/card", b"")
             client.close()
             assert {type(call.exception(PATIENCE)) for call in calls} == {quorumkeep.Cancelled}
+
+
+def test_given_a_handshake_that_just_ended_when_closing_then_its_socket_is_closed(pki, closing, connect, monkeypatch):
+    server, done = closing(TcpServer(pki)), threading.Event()
+    server.serve = lambda connection: done.wait(PATIENCE)
+    client = connect(server)
+    connection_made, sockets = asyncio.StreamReaderProtocol.connection_made, []
+
+    def close_now(protocol, transport):
+        connection_made(protocol, transport)
+        sockets.append(transport.get_extra_info("socket"))
+        # A close takes two iterations of the loop to cancel the tasks, so this does that ahead of it.
+        client._inner._runtime.close().stopping = True
+        for task in asyncio.all_tasks():
+            task.cancel()
+
+    monkeypatch.setattr(asyncio.StreamReaderProtocol, "connection_made", close_now)
+    with pytest.raises(quorumkeep.Cancelled):
+        client.encrypt("pay/card", b"")
+    client.close()
+    assert {each.fileno() for each in sockets} == {-1}
+    done.set()
 
 
 def test_given_an_unclosed_client_when_its_last_envelope_is_dropped_then_its_thread_ends(node, settings):

@@ -27,6 +27,8 @@ if not hasattr(selectors, "PollSelector"):
     raise ImportError("quorumkeep needs poll(), which Windows and eventlet lack; use WSL, or real threads")
 
 _MAX_FORK_DELAY = 2.0
+_MAX_CLOSING_ITERATIONS = 20
+"""asyncio takes a few iterations of the loop to close the socket of a connection that has ended."""
 
 _busy: set[threading.Lock] = set()
 _forking = threading.local()
@@ -102,6 +104,9 @@ class IoThread(threading.Thread):
                     task.cancel()
                 await asyncio.wait(tasks)
             close_connections()
+            for _ in range(_MAX_CLOSING_ITERATIONS):
+                if any(each.fileno() >= 0 for each in self._sockets):
+                    await asyncio.sleep(0)
             self.loop.call_soon(self.loop.stop)
 
         self.loop.call_soon_threadsafe(self.spawn, shut_down())

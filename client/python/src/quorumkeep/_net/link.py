@@ -3,6 +3,8 @@
 
 import abc
 import asyncio
+import contextlib
+import socket
 import ssl
 import time
 from collections import deque
@@ -127,11 +129,17 @@ class Link(abc.ABC):
                 connected = self._io.new_socket(ip)
                 try:
                     await self._io.loop.sock_connect(connected, (ip, port))
+                    tls = self._credentials.tls()
                 except BaseException:
                     connected.close()
                     raise
-                tls = self._credentials.tls()
-                streams = await asyncio.open_connection(sock=connected, ssl=tls, server_hostname=host.rstrip("."))
+                try:
+                    streams = await asyncio.open_connection(sock=connected, ssl=tls, server_hostname=host.rstrip("."))
+                except (Exception, asyncio.CancelledError):  # Not GeneratorExit, which a forked child may see.
+                    # asyncio owns the socket now, and would keep it until the node has answered its close_notify.
+                    with contextlib.suppress(OSError):  # It may have closed the socket already.
+                        connected.shutdown(socket.SHUT_RDWR)
+                    raise
         except OSError as error:
             if isinstance(error, TimeoutError | ConnectionResetError):  # The node may be overloaded (C6).
                 self._broken_handshakes = min(self._broken_handshakes + 1, 6)
