@@ -35,7 +35,8 @@ const (
 // Crypto-shreds destroyed key versions. Live material is rewrapped under a new epoch secret, and
 // the members and the registered backup archives destroy the old one. Copies of destroyed material
 // in their logs and snapshots can then no longer be decrypted. Any other backup has its own copy of
-// the old secret, which an operator must destroy.
+// the old secret, which an operator must destroy. A delayed write of the old secret, which reaches
+// an archive after it has attested, is not covered either.
 type ErasureServiceClient interface {
 	// Starts an erasure and returns immediately; poll GetErasure for progress. Requires
 	// FINALIZE_DESTRUCTION on "*". Fails with ERASURE_RUNNING if one is in progress.
@@ -92,7 +93,8 @@ func (c *erasureServiceClient) ListErasures(ctx context.Context, in *ListErasure
 // Crypto-shreds destroyed key versions. Live material is rewrapped under a new epoch secret, and
 // the members and the registered backup archives destroy the old one. Copies of destroyed material
 // in their logs and snapshots can then no longer be decrypted. Any other backup has its own copy of
-// the old secret, which an operator must destroy.
+// the old secret, which an operator must destroy. A delayed write of the old secret, which reaches
+// an archive after it has attested, is not covered either.
 type ErasureServiceServer interface {
 	// Starts an erasure and returns immediately; poll GetErasure for progress. Requires
 	// FINALIZE_DESTRUCTION on "*". Fails with ERASURE_RUNNING if one is in progress.

@@ -26,13 +26,13 @@ record ErasureCheck(
     List<ErasureCertificate> certificates,
     GetClusterStatusResponse cluster) {
   static final String CHECKED =
-      "Checked: the key, its escrow copies, all members, registered archives, and former clusters.";
+      "the key, its escrow copies, all members, registered archives, and former clusters";
 
   /** What the cluster has no record of. */
   static final String UNCHECKED =
-      "Not checked: backups of 'backup create' (run 'backup expire'), replicas of a bucket,"
-          + " delayed writes to an archive, clones, copies of a node's epoch"
-          + " file, exported escrow copies, and material that clients have retrieved.";
+      "backups of 'backup create' (run 'backup expire'), replicas of a bucket,"
+          + " delayed writes to an archive, clones, copies of a node's epoch file,"
+          + " exported escrow copies, and material that clients have retrieved";
 
   /** The cluster's name for the forgotten archives that do not fit into its list. */
   private static final String OTHER_ARCHIVES = "archives/(others)";

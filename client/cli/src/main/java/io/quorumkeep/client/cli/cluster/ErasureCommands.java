@@ -102,16 +102,27 @@ public final class ErasureCommands {
   private static ExitCode check(CommandContext invocation) {
     ErasureCheck check = read(invocation.admin(), invocation.subject());
     List<String> places = check.places();
+    List<String> scope =
+        List.of(
+            "Checked: " + ErasureCheck.CHECKED + ".",
+            "Not checked: " + ErasureCheck.UNCHECKED + ".");
     if (invocation.output().isJson()) {
-      invocation.output().print(Map.<String, Object>of("places", places));
+      Map<String, Object> values =
+          Map.of(
+              "places", places,
+              "checked", ErasureCheck.CHECKED,
+              "notChecked", ErasureCheck.UNCHECKED);
+      invocation.output().print(values);
+      scope.forEach(invocation::message);
     } else if (places.isEmpty()) {
+      // Users save this output as evidence, so it includes its scope.
       long number = check.certificate().orElseThrow().getNumber();
       invocation.terminal().out().println("Erasure certificate " + number + " covers the key.");
+      scope.forEach(invocation.terminal().out()::println);
     } else {
       places.forEach(place -> invocation.terminal().out().println("It may be in " + place));
+      scope.forEach(invocation::message);
     }
-    invocation.message(ErasureCheck.CHECKED);
-    invocation.message(ErasureCheck.UNCHECKED);
     return places.isEmpty() ? ExitCode.OK : ExitCode.VERIFICATION_FAILED;
   }
 

@@ -13,9 +13,14 @@ import io.quorumkeep.v1.ErasureMember;
 import io.quorumkeep.v1.ErasurePhase;
 import io.quorumkeep.v1.FinalizeDestructionRequest;
 import io.quorumkeep.v1.FinalizeDestructionResponse;
+import io.quorumkeep.v1.GetClusterStatusResponse;
 import io.quorumkeep.v1.GetErasureRequest;
 import io.quorumkeep.v1.GetErasureResponse;
+import io.quorumkeep.v1.GetKeyResponse;
+import io.quorumkeep.v1.KeyState;
 import io.quorumkeep.v1.ListErasuresResponse;
+import io.quorumkeep.v1.ListImagesResponse;
+import io.quorumkeep.v1.ListKeyEventsResponse;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ErasureCommandTest {
   private static final Erasure IDLE =
@@ -153,6 +160,32 @@ class ErasureCommandTest {
 
     assertThat(cluster.requests(GetErasureRequest.class)).hasSize(2);
     assertThat(cli.out()).contains("PURGING").contains("IDLE");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "table, Erasure certificate 2 covers the key., 'Checked: ', 'Not checked: '",
+    "json, \"places\":\"[]\", \"checked\":\"the key, \"notChecked\":\"backups"
+  })
+  void givenErasedKey_whenChecked_thenTheSavedResultSaysWhatWasNotChecked(
+      String format, String verdict, String checked, String notChecked) {
+    GetKeyResponse.Builder key = GetKeyResponse.newBuilder();
+    key.getKeyBuilder().setState(KeyState.KEY_STATE_DESTROYED);
+    ListKeyEventsResponse.Builder history = ListKeyEventsResponse.newBuilder();
+    history.addEventsBuilder().setType("DESTROYED");
+    ListErasuresResponse.Builder erasures = ListErasuresResponse.newBuilder();
+    erasures.addCertificatesBuilder().setNumber(2).getTurnTimeBuilder().setSeconds(1);
+    cluster.node(0).answer("GetKey", key.build());
+    cluster.node(0).answer("ListKeyEvents", history.build());
+    cluster.node(0).answer("ListErasures", erasures.build());
+    cluster.node(0).answer("ListImages", ListImagesResponse.getDefaultInstance());
+    cluster.node(0).answer("GetClusterStatus", GetClusterStatusResponse.getDefaultInstance());
+
+    assertThat(cli.run("erasure", "check", "pay/card", "-o", format)).isZero();
+
+    assertThat(cli.out())
+        .contains(verdict)
+        .containsSubsequence(checked, "registered archives", notChecked, "delayed writes");
   }
 
   @Test
