@@ -6,6 +6,8 @@ import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.storage.DurableDirectories;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentStartEnd;
 import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.Nullable;
 
@@ -234,7 +236,7 @@ public final class LogSegmentInspector {
     try {
       LogSegment.readSegmentFile(
           segment.file().toFile(),
-          LogSegmentPath.matchLogSegment(segment.file()).getStartEnd(),
+          rangeOf(segment),
           MAX_ENTRY,
           CorruptionPolicy.EXCEPTION,
           null,
@@ -243,6 +245,20 @@ public final class LogSegmentInspector {
       // Ratis reports corruption and I/O errors alike.
       LogSegmentVerifier.verifyAll(segment.file());
       throw new IllegalStateException("cannot read the log file " + segment.file(), e);
+    }
+  }
+
+  /** The public way to get this, {@code matchLogSegment}, deletes an open file that is empty. */
+  private static LogSegmentStartEnd rangeOf(Segment segment) {
+    Class<?> range = LogSegmentStartEnd.class;
+    MethodType type = MethodType.methodType(range, long.class, long.class, boolean.class);
+    try {
+      return (LogSegmentStartEnd)
+          MethodHandles.privateLookupIn(range, MethodHandles.lookup())
+              .findStatic(range, "valueOf", type)
+              .invoke(segment.first(), segment.last(), segment.isOpen());
+    } catch (Throwable e) {
+      throw new IllegalStateException("this version of Ratis names its log files differently", e);
     }
   }
 
