@@ -6,6 +6,7 @@ import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.ReplicatedStateMachine;
 import io.quorumkeep.raft.storage.DurableDirectories;
 import java.io.IOException;
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ public final class LogSegmentInspector {
   private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)(?:\\..*)?");
   private static final long OPEN_END = Long.MAX_VALUE - 1;
   private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf(8L << 20);
+  private static final MethodHandle NEW_RANGE = findRangeFactory();
 
   private final List<Segment> segments;
 
@@ -250,14 +252,21 @@ public final class LogSegmentInspector {
 
   /** The public way to get this, {@code matchLogSegment}, deletes an open file that is empty. */
   private static LogSegmentStartEnd rangeOf(Segment segment) {
+    try {
+      return (LogSegmentStartEnd)
+          NEW_RANGE.invoke(segment.first(), segment.last(), segment.isOpen());
+    } catch (Throwable e) {
+      throw new IllegalStateException("Ratis refuses the name of " + segment.file(), e);
+    }
+  }
+
+  private static MethodHandle findRangeFactory() {
     Class<?> range = LogSegmentStartEnd.class;
     MethodType type = MethodType.methodType(range, long.class, long.class, boolean.class);
     try {
-      return (LogSegmentStartEnd)
-          MethodHandles.privateLookupIn(range, MethodHandles.lookup())
-              .findStatic(range, "valueOf", type)
-              .invoke(segment.first(), segment.last(), segment.isOpen());
-    } catch (Throwable e) {
+      return MethodHandles.privateLookupIn(range, MethodHandles.lookup())
+          .findStatic(range, "valueOf", type);
+    } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("this version of Ratis names its log files differently", e);
     }
   }
