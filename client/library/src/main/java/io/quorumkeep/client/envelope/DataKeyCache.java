@@ -74,6 +74,7 @@ public final class DataKeyCache implements AutoCloseable {
   /** The key for one message of this length. Other threads may use up a key that was loaded. */
   CachedKey.Copy take(Slot slot, int length, DataKeySource source) {
     long start = clock.nanoTime();
+    Duration left = source.deadline();
     while (true) {
       CompletableFuture<Void> confirmation = null;
       synchronized (table) {
@@ -89,8 +90,7 @@ public final class DataKeyCache implements AutoCloseable {
           }
         }
       }
-      long left = source.deadline().toNanos() - (clock.nanoTime() - start);
-      if (left <= 0) {
+      if (left.toNanos() <= 0) {
         String why =
             confirmation == null
                 ? "every data key was used up or had expired on arrival; raise the limits"
@@ -98,11 +98,12 @@ public final class DataKeyCache implements AutoCloseable {
         throw QuorumkeepException.of(Failure.of(ErrorCode.DEADLINE_EXCEEDED, why, ""), null);
       }
       if (confirmation == null) {
-        preload(List.of(slot), source);
+        preload(List.of(slot), source, left);
       } else {
         watch.pollIfDue();
-        var unused = await(confirmation, left);
+        var unused = await(confirmation, left.toNanos());
       }
+      left = source.deadline().minusNanos(clock.nanoTime() - start);
     }
   }
 
@@ -110,8 +111,9 @@ public final class DataKeyCache implements AutoCloseable {
    * Loads the missing keys in one call, and waits for them. A key may still be missing afterward.
    *
    * @param slots one that encrypts, or several of one envelope that decrypt
+   * @param left how long this caller waits; the load has the full deadline, as others may join it
    */
-  void preload(List<Slot> slots, DataKeySource source) {
+  void preload(List<Slot> slots, DataKeySource source, Duration left) {
     List<Load> joined = new ArrayList<>();
     List<Load> started = new ArrayList<>();
     QuorumkeepException refusal = outage.refusal();
@@ -138,19 +140,18 @@ public final class DataKeyCache implements AutoCloseable {
         throw refusal;
       }
     }
-    started.forEach(load -> await(load.done()));
-    joined.forEach(load -> join(load, source.deadline(), now));
+    started.forEach(load -> join(load, source, left, now));
+    joined.forEach(load -> join(load, source, left, now));
   }
 
   /** Another caller's deadline neither shortens this one's nor extends it. */
-  private void join(Load load, Duration deadline, long startNanos) {
-    long left = deadline.toNanos() - (clock.nanoTime() - startNanos);
-    int longer = deadline.compareTo(load.deadline());
+  private void join(Load load, DataKeySource source, Duration left, long asOfNanos) {
+    int longer = left.compareTo(load.deadline());
     try {
       if (longer >= 0) {
         await(load.done());
-      } else if (!await(load.done(), left)) {
-        String why = "no data key arrived within " + deadline.toMillis() + " ms";
+      } else if (!await(load.done(), left.toNanos() - (clock.nanoTime() - asOfNanos))) {
+        String why = "no data key arrived within " + source.deadline().toMillis() + " ms";
         throw QuorumkeepException.of(Failure.of(ErrorCode.DEADLINE_EXCEEDED, why, ""), null);
       }
     } catch (QuorumkeepException e) {

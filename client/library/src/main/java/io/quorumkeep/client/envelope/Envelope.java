@@ -161,7 +161,7 @@ public final class Envelope {
     byte[][] results = new byte[all.size()][];
     for (int from = 0; from < slots.size(); from += cache.batchSize()) {
       List<Slot> batch = slots.subList(from, Math.min(slots.size(), from + cache.batchSize()));
-      cache.preload(batch, source);
+      cache.preload(batch, source, source.deadline());
       for (Slot place : batch) {
         for (int i : positions.getOrDefault(place, List.of())) {
           EncryptedData message = all.get(i);

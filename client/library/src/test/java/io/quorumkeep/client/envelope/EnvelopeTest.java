@@ -359,6 +359,22 @@ class EnvelopeTest {
     assertThat(patient.get(30, TimeUnit.SECONDS)).isEqualTo(CARD);
   }
 
+  @Test
+  void givenKeyThatExpiredOnItsWay_whenTheNextLoadStalls_thenTheFirstDeadlineStillHolds() {
+    CompletableFuture<Void> slow = new CompletableFuture<>();
+    cluster.network = slow;
+    FutureTask<byte[]> call = new FutureTask<>(() -> cards.encrypt(CARD, ROW));
+    startAndAwaitBlocked(call);
+
+    cluster.jump(cluster.deadline.toMillis() - 10);
+    cluster.network = new CompletableFuture<>();
+    slow.complete(null);
+
+    assertThatThrownBy(() -> call.get(cluster.deadline.toMillis() / 2, TimeUnit.MILLISECONDS))
+        .hasMessageContaining("no data key arrived within 30000 ms");
+    assertThat(cluster.calls).isEqualTo(2);
+  }
+
   private void refuse(ErrorCode code) {
     cluster.refusal = QuorumkeepException.of(Failure.of(code, "no", ""), null);
   }
