@@ -307,6 +307,10 @@ class RealNodesIT {
   void givenOverlappingCalls_whenOneNodeIsBad_thenNoneFailsAndRevocationsArrive() throws Exception {
     Map<String, List<String>> failures = new LinkedHashMap<>();
     List<NodeProcess> nodes = faulty.cluster().nodes();
+    for (NodeProcess node : nodes) {
+      faulty.lead(node);
+      failures.put("warming up " + node.name(), OverlappingCalls.warmUp(drivers));
+    }
     int round = 0;
     try (OverlappingCalls calls = new OverlappingCalls(drivers)) {
       for (Fault fault : List.of(Fault.FROZEN, Fault.CUT_OFF, Fault.KILLED, Fault.SEALED)) {
