@@ -17,6 +17,9 @@ import io.grpc.Status.Code;
 import io.quorumkeep.client.fake.FakeErrors;
 import io.quorumkeep.v1.CheckLeasesRequest;
 import io.quorumkeep.v1.CheckLeasesResponse;
+import io.quorumkeep.v1.ComputeItem;
+import io.quorumkeep.v1.ComputeRequest;
+import io.quorumkeep.v1.ComputeResponse;
 import io.quorumkeep.v1.DecryptRequest;
 import io.quorumkeep.v1.GenerateDataKeyRequest;
 import java.io.IOException;
@@ -25,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
@@ -122,6 +126,39 @@ class EnvelopeRulesIT extends ScriptedNodes {
                     + " "
                     + each.getLease().getSeconds())
         .containsOnly(CARD + " 2048 3600");
+  }
+
+  /** A new call for the item would get a new deadline. */
+  @EachLibrary
+  @Rule({"R4", "R7"})
+  void givenLoadOfTwoKeys_whenOneFindsNoLeader_thenTheBatchRepeatsOnlyThatOne(Driver driver) {
+    lease(NumberedKeys.material(8));
+    onAll(
+        "Compute",
+        request -> {
+          ComputeResponse.Builder response = ComputeResponse.newBuilder();
+          List<ComputeItem> items = ((ComputeRequest) request).getItemsList();
+          int number =
+              NumberedKeys.numberOf(items.get(0).getDecrypt().getCiphertext().toByteArray());
+          response.addResultsBuilder().setDecrypt(leased(NumberedKeys.material(number)));
+          if (items.size() > 1) {
+            response
+                .addResultsBuilder()
+                .setError(FakeErrors.status(Code.UNAVAILABLE, "NO_LEADER", "not now"));
+          }
+          return Optional.of(response.build());
+        });
+    connect(driver);
+    List<ObjectNode> stored =
+        Stream.of(7, 8)
+            .map(key -> line("data", NumberedKeys.envelope(NumberedKeys.encrypted(CARD, 1, key))))
+            .toList();
+
+    driver.run("envelopeDecryptAll", "key", CARD, "items", stored);
+
+    assertThat(requests(ComputeRequest.class))
+        .map(ComputeRequest::getItemsCount)
+        .containsOnly(2, 1);
   }
 
   @Test

@@ -136,16 +136,7 @@ abstract class ScriptedNodes {
 
   /** Leases this data key for five minutes, and confirms every lease. */
   void lease(byte[] material) {
-    onAll(
-        "Decrypt",
-        request ->
-            Optional.of(
-                DecryptResponse.newBuilder()
-                    .setName(CARD + "/versions/1")
-                    .setPlaintext(ByteString.copyFrom(material))
-                    .setAuditSequence(leases.incrementAndGet())
-                    .setLease(Times.duration(Duration.ofMinutes(5)))
-                    .build()));
+    onAll("Decrypt", request -> Optional.of(leased(material)));
     onAll(
         "CheckLeases",
         request ->
@@ -155,5 +146,14 @@ abstract class ScriptedNodes {
                     .addAllValidAuditSequences(
                         ((CheckLeasesRequest) request).getAuditSequencesList())
                     .build()));
+  }
+
+  DecryptResponse leased(byte[] material) {
+    return DecryptResponse.newBuilder()
+        .setName(CARD + "/versions/1")
+        .setPlaintext(ByteString.copyFrom(material))
+        .setAuditSequence(leases.incrementAndGet())
+        .setLease(Times.duration(Duration.ofMinutes(5)))
+        .build();
   }
 }

@@ -4,13 +4,10 @@ package io.quorumkeep.client.internal;
 import com.google.protobuf.ByteOutput;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.quorumkeep.client.Failure;
 import io.quorumkeep.client.QuorumkeepException;
 import io.quorumkeep.client.envelope.DataKeySource;
 import io.quorumkeep.v1.CheckLeasesRequest;
 import io.quorumkeep.v1.ComputeItem;
-import io.quorumkeep.v1.ComputeRequest;
-import io.quorumkeep.v1.ComputeResponse;
 import io.quorumkeep.v1.ComputeResult;
 import io.quorumkeep.v1.CryptoServiceGrpc;
 import io.quorumkeep.v1.DecryptRequest;
@@ -74,12 +71,11 @@ public final class EnvelopeCalls implements DataKeySource {
     if (requests.size() == 1) {
       return List.of(decrypt(requests.get(0)));
     }
-    ComputeRequest.Builder batch = ComputeRequest.newBuilder();
-    requests.forEach(request -> batch.addItems(ComputeItem.newBuilder().setDecrypt(request)));
-    CompletableFuture<ComputeResponse> call =
-        UnaryCalls.start(connection, context, CryptoServiceGrpc.getComputeMethod(), batch.build());
+    List<ComputeItem> items =
+        requests.stream().map(each -> ComputeItem.newBuilder().setDecrypt(each).build()).toList();
+    CompletableFuture<List<ComputeResult>> call = ComputeCall.start(connection, context, items);
     return IntStream.range(0, requests.size())
-        .mapToObj(i -> call.thenCompose(all -> item(requests.get(i), all.getResults(i))))
+        .mapToObj(i -> call.thenApply(all -> item(requests.get(i), all.get(i))))
         .toList();
   }
 
@@ -88,15 +84,11 @@ public final class EnvelopeCalls implements DataKeySource {
         .thenApply(response -> leased(request, response));
   }
 
-  /** A batch succeeds even if its items find no leader, so those are retried on their own. */
-  private CompletableFuture<Leased> item(DecryptRequest request, ComputeResult result) {
-    if (!result.hasError()) {
-      return CompletableFuture.completedFuture(leased(request, result.getDecrypt()));
+  private static Leased item(DecryptRequest request, ComputeResult result) {
+    if (result.hasError()) {
+      throw QuorumkeepException.of(ExceptionTranslator.decode(result.getError(), ""), null);
     }
-    Failure failure = ExceptionTranslator.decode(result.getError(), "");
-    return failure.retryable()
-        ? decrypt(request)
-        : CompletableFuture.failedFuture(QuorumkeepException.of(failure, null));
+    return leased(request, result.getDecrypt());
   }
 
   private static Leased leased(DecryptRequest request, DecryptResponse response) {
