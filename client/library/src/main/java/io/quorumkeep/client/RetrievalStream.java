@@ -18,7 +18,7 @@ public interface RetrievalStream extends AutoCloseable {
   /**
    * Asks for the material of a key, or of a version. Waits while {@link #MAX_UNANSWERED} requests
    * are unanswered, at most for the deadline of a retrieval; so do not call it from a callback that
-   * runs on the client's own threads.
+   * runs on the client's own threads. The request's own deadline begins when its batch is sent.
    *
    * @return completes with the key, which the caller closes, or fails with a {@link
    *     QuorumkeepException}

@@ -151,7 +151,9 @@ public final class DataKeyCache implements AutoCloseable {
       if (longer >= 0) {
         await(load.done());
       } else if (!await(load.done(), left.toNanos() - (clock.nanoTime() - asOfNanos))) {
-        String why = "no data key arrived within " + source.deadline().toMillis() + " ms";
+        String why =
+            ("this call got no data key within " + source.deadline().toMillis() + " ms;")
+                + " check the cluster, or raise the deadline or the envelope's limits";
         throw QuorumkeepException.of(Failure.of(ErrorCode.DEADLINE_EXCEEDED, why, ""), null);
       }
     } catch (QuorumkeepException e) {

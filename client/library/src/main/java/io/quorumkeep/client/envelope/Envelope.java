@@ -125,6 +125,7 @@ public final class Envelope {
 
   /**
    * Decrypts many messages, and loads up to 256 of their data keys per call. It fails if one does.
+   * The client's deadline limits each wait for data keys, not the whole list.
    *
    * @return the plaintexts, in the order of the messages
    */

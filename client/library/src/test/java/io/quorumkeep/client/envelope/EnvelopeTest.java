@@ -371,7 +371,7 @@ class EnvelopeTest {
     slow.complete(null);
 
     assertThatThrownBy(() -> call.get(cluster.deadline.toMillis() / 2, TimeUnit.MILLISECONDS))
-        .hasMessageContaining("no data key arrived within 30000 ms");
+        .hasMessageContaining("no data key within 30000 ms");
     assertThat(cluster.calls).isEqualTo(2);
   }
 
