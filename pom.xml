@@ -602,11 +602,11 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <googleJavaFormat>
-              <version>1.28.0</version>
+              <version>2.0.0</version>
             </googleJavaFormat>
             <removeUnusedImports/>
             <forbidWildcardImports/>
@@ -779,16 +779,6 @@
     </plugins>
   </build>
   <profiles>
-    <profile>
-      <!-- The last formatter that runs on 17 does not run on later ones; 17 checks the format. -->
-      <id>format-is-checked-on-17</id>
-      <activation>
-        <jdk>[18,)</jdk>
-      </activation>
-      <properties>
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
-    </profile>
     <profile>
       <!-- What only applications need. It takes time, so it is left to deploy/bin/libraries and to releases. -->
       <id>libraries</id>

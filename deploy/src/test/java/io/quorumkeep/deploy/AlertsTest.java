@@ -85,10 +85,9 @@ class AlertsTest {
 
     TreeSet<String> unknown = new TreeSet<>(metrics(HelmChart.DIRECTORY.resolve(file)));
     assertThat(unknown).isNotEmpty();
-    unknown.removeIf(
-        name ->
-            documented.contains(name)
-                || documented.contains(name.replaceAll("_(bucket|count|sum)$", "")));
+    unknown.removeIf(name ->
+        documented.contains(name)
+            || documented.contains(name.replaceAll("_(bucket|count|sum)$", "")));
     assertThat(unknown).isEmpty();
   }
 

@@ -161,11 +161,10 @@ class HelmChartTest {
     for (StatefulSet set : chart.all(StatefulSet.class)) {
       Map<String, String> labels = set.getSpec().getTemplate().getMetadata().getLabels();
       assertThat(chart.all(PodDisruptionBudget.class))
-          .filteredOn(
-              budget ->
-                  labels
-                      .entrySet()
-                      .containsAll(budget.getSpec().getSelector().getMatchLabels().entrySet()))
+          .filteredOn(budget ->
+              labels
+                  .entrySet()
+                  .containsAll(budget.getSpec().getSelector().getMatchLabels().entrySet()))
           .extracting(budget -> budget.getMetadata().getName())
           .containsExactly(set.getMetadata().getName());
       assertThat(set.getSpec().getSelector().getMatchLabels()).isEqualTo(labels);
@@ -394,12 +393,11 @@ class HelmChartTest {
   void givenOnlyOtherReplicas_whenRendered_thenNoPodRestarts() {
     assertThat(
             Stream.of(2, 3, 5)
-                .map(
-                    replicas ->
-                        HelmChart.render("production", "1.33.0", Map.of("replicas", replicas))
-                            .named(StatefulSet.class, "quorumkeep")
-                            .getSpec()
-                            .getTemplate())
+                .map(replicas ->
+                    HelmChart.render("production", "1.33.0", Map.of("replicas", replicas))
+                        .named(StatefulSet.class, "quorumkeep")
+                        .getSpec()
+                        .getTemplate())
                 .distinct())
         .hasSize(1);
   }

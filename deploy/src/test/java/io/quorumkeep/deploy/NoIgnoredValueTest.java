@@ -88,16 +88,14 @@ class NoIgnoredValueTest {
 
   private static Stream<Change> changes(String prefix, JsonNode root, JsonNode section) {
     return section.get("properties").properties().stream()
-        .flatMap(
-            each -> {
-              String path = prefix + each.getKey();
-              String reference = each.getValue().path("$ref").asText();
-              JsonNode schema =
-                  reference.isEmpty() ? each.getValue() : root.at(reference.substring(1));
-              return schema.has("properties") && sample(path).isEmpty()
-                  ? changes(path + ".", root, schema)
-                  : Stream.of(new Change(path, schema));
-            });
+        .flatMap(each -> {
+          String path = prefix + each.getKey();
+          String reference = each.getValue().path("$ref").asText();
+          JsonNode schema = reference.isEmpty() ? each.getValue() : root.at(reference.substring(1));
+          return schema.has("properties") && sample(path).isEmpty()
+              ? changes(path + ".", root, schema)
+              : Stream.of(new Change(path, schema));
+        });
   }
 
   @Test

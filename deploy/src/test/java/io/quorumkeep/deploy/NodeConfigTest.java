@@ -219,12 +219,11 @@ class NodeConfigTest {
     schema
         .path("properties")
         .properties()
-        .forEach(
-            each ->
-                leaves(
-                    path.isEmpty() ? each.getKey() : path + "." + each.getKey(),
-                    each.getValue(),
-                    keys));
+        .forEach(each ->
+            leaves(
+                path.isEmpty() ? each.getKey() : path + "." + each.getKey(),
+                each.getValue(),
+                keys));
   }
 
   private Path inEtc(String path) {

@@ -21,25 +21,23 @@ class PlatformValuesTest {
   @Test
   void givenPlatformConventions_whenRendered_thenEveryObjectAndPodFollowsThem() {
     assertThat(CHART.objects())
-        .allSatisfy(
-            object -> {
-              assertThat(object.getMetadata().getLabels())
-                  .containsEntry("example.org/team", "security");
-              assertThat(object.getMetadata().getAnnotations())
-                  .containsEntry("example.org/owner", "alice");
-            });
+        .allSatisfy(object -> {
+          assertThat(object.getMetadata().getLabels())
+              .containsEntry("example.org/team", "security");
+          assertThat(object.getMetadata().getAnnotations())
+              .containsEntry("example.org/owner", "alice");
+        });
     assertThat(CHART.pods())
         .hasSize(7)
-        .allSatisfy(
-            pod -> {
-              assertThat(pod.getSecurityContext())
-                  .extracting("runAsUser", "runAsGroup", "fsGroup")
-                  .containsOnlyNulls();
-              assertThat(pod.getNodeSelector()).isEqualTo(Map.of("pool", "keys"));
-              assertThat(pod.getImagePullSecrets()).extracting("name").containsExactly("mirror");
-              assertThat(pod.getContainers().get(0).getImage())
-                  .startsWith("mirror.example.org/hub/security/quorumkeep:");
-            });
+        .allSatisfy(pod -> {
+          assertThat(pod.getSecurityContext())
+              .extracting("runAsUser", "runAsGroup", "fsGroup")
+              .containsOnlyNulls();
+          assertThat(pod.getNodeSelector()).isEqualTo(Map.of("pool", "keys"));
+          assertThat(pod.getImagePullSecrets()).extracting("name").containsExactly("mirror");
+          assertThat(pod.getContainers().get(0).getImage())
+              .startsWith("mirror.example.org/hub/security/quorumkeep:");
+        });
   }
 
   @Test

@@ -72,9 +72,8 @@ final class PodRules {
     require(container.getEnvFrom().isEmpty(), name + "takes its environment from elsewhere");
     require(
         container.getEnv().stream()
-            .noneMatch(
-                each ->
-                    each.getValueFrom() != null && each.getValueFrom().getSecretKeyRef() != null),
+            .noneMatch(each ->
+                each.getValueFrom() != null && each.getValueFrom().getSecretKeyRef() != null),
         name + "has a secret in its environment");
   }
 

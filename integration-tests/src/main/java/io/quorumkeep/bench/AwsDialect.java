@@ -46,14 +46,13 @@ final class AwsDialect implements HttpApiDialect {
             .build();
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     AwsV4HttpSigner.create()
-        .sign(
-            signing ->
-                signing
-                    .identity(credential)
-                    .request(request)
-                    .payload(ContentStreamProvider.fromUtf8String(body))
-                    .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "kms")
-                    .putProperty(AwsV4HttpSigner.REGION_NAME, BenchRequests.NAMESPACE))
+        .sign(signing ->
+            signing
+                .identity(credential)
+                .request(request)
+                .payload(ContentStreamProvider.fromUtf8String(body))
+                .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "kms")
+                .putProperty(AwsV4HttpSigner.REGION_NAME, BenchRequests.NAMESPACE))
         .request()
         .forEachHeader((name, values) -> headers.put(name, values.get(0)));
     headers.remove("Host");

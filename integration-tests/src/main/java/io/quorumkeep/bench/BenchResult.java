@@ -116,11 +116,10 @@ record BenchResult(
     ObjectNode each = json.putObject("cpu_us_per_op_by_process");
     spent
         .cpuSeconds()
-        .forEach(
-            (name, seconds) -> {
-              cpu.put(name, cpuPercent(seconds));
-              each.put(name, Math.round(seconds * 1e7 / measured.answers()) / 10.0);
-            });
+        .forEach((name, seconds) -> {
+          cpu.put(name, cpuPercent(seconds));
+          each.put(name, Math.round(seconds * 1e7 / measured.answers()) / 10.0);
+        });
     json.put("gc_ms_per_s", Math.round(spent.collectorSeconds() * 1e3 / measured.seconds()));
     ObjectNode stored = json.putObject("stored_bytes_per_op");
     spent

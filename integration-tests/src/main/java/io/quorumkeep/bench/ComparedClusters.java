@@ -217,14 +217,13 @@ final class ComparedClusters implements AutoCloseable {
       ClusterTarget overGrpc = target(Workload.RETRIEVE, mode);
       overGrpc.compute(workload, mode);
       targets.put(variant, overGrpc);
-      dialects.forEach(
-          (httpApi, dialect) -> {
-            if (mode != CallMode.LIBRARY && dialect.offers(workload, mode)) {
-              ClusterTarget overHttp = target(Workload.RETRIEVE, mode);
-              overHttp.compute(workload, mode, connections, dialect);
-              targets.put((variant + " " + httpApi.label()).trim(), overHttp);
-            }
-          });
+      dialects.forEach((httpApi, dialect) -> {
+        if (mode != CallMode.LIBRARY && dialect.offers(workload, mode)) {
+          ClusterTarget overHttp = target(Workload.RETRIEVE, mode);
+          overHttp.compute(workload, mode, connections, dialect);
+          targets.put((variant + " " + httpApi.label()).trim(), overHttp);
+        }
+      });
       for (int concurrency : loads.concurrencies()) {
         Work work = work(workload, mode, concurrency);
         targets.forEach((name, target) -> add(target, work, name, ofVault(work)));

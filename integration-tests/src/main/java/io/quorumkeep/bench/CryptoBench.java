@@ -151,11 +151,10 @@ final class CryptoBench {
 
   private static String medians(Map<String, List<Double>> all) {
     List<String> words = new ArrayList<>();
-    all.forEach(
-        (of, each) -> {
-          double median = Median.of(each);
-          words.add(String.format(Locale.ROOT, median < 0.1 ? "%.3f %s" : "%.2f %s", median, of));
-        });
+    all.forEach((of, each) -> {
+      double median = Median.of(each);
+      words.add(String.format(Locale.ROOT, median < 0.1 ? "%.3f %s" : "%.2f %s", median, of));
+    });
     return String.join(", ", words);
   }
 }

@@ -65,11 +65,8 @@ record CryptoWorkload(
   /** All whose names are this one, or begin with it; {@code crypto} stands for all. */
   static List<CryptoWorkload> named(String name) {
     return ALL.stream()
-        .filter(
-            each ->
-                name.equals("crypto")
-                    || each.label.equals(name)
-                    || each.label.startsWith(name + "-"))
+        .filter(each ->
+            name.equals("crypto") || each.label.equals(name) || each.label.startsWith(name + "-"))
         .toList();
   }
 

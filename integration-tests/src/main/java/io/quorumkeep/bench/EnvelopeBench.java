@@ -113,11 +113,9 @@ public final class EnvelopeBench implements Callable<Integer> {
     print("ten pods write one row a minute for a simulated week, with real leases");
     List<CompletableFuture<List<byte[]>>> pods =
         IntStream.range(0, 10)
-            .mapToObj(
-                pod ->
-                    CompletableFuture.supplyAsync(
-                        () -> EnvelopeWeek.rows(client.admin(), KEY),
-                        task -> new Thread(task).start()))
+            .mapToObj(pod ->
+                CompletableFuture.supplyAsync(
+                    () -> EnvelopeWeek.rows(client.admin(), KEY), task -> new Thread(task).start()))
             .toList();
     List<byte[]> rows = pods.stream().flatMap(pod -> pod.join().stream()).toList();
     long before = uses(client);

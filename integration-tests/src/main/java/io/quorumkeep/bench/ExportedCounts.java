@@ -103,15 +103,13 @@ final class ExportedCounts {
     byDay.keySet().stream()
         .map(user -> new User(user.key(), user.version(), ""))
         .distinct()
-        .forEach(
-            version ->
-                Scans.recipients(
-                        admin, version.key() + "/versions/" + version.version(), ScanProgress.NONE)
-                    .forEach(
-                        each ->
-                            received.put(
-                                new User(version.key(), version.version(), each.getPrincipal()),
-                                each.getCount())));
+        .forEach(version ->
+            Scans.recipients(
+                    admin, version.key() + "/versions/" + version.version(), ScanProgress.NONE)
+                .forEach(each ->
+                    received.put(
+                        new User(version.key(), version.version(), each.getPrincipal()),
+                        each.getCount())));
     require("recipients", received, 0, YearOfUses.DAYS);
 
     Timestamp start = Times.timestamp(year.day(from));
@@ -124,12 +122,9 @@ final class ExportedCounts {
               token -> admin.listKeyUses(request.setPageToken(token).build()),
               ListKeyUsesResponse::getNextPageToken)
           .flatMap(page -> page.getUsesList().stream())
-          .forEach(
-              use ->
-                  used.merge(
-                      new User(key, use.getVersion(), use.getPrincipal()),
-                      use.getCount(),
-                      Long::sum));
+          .forEach(use ->
+              used.merge(
+                  new User(key, use.getVersion(), use.getPrincipal()), use.getCount(), Long::sum));
     }
     require("uses", used, from, to);
 

@@ -167,13 +167,12 @@ public final class FileBench implements Callable<Integer> {
 
   private double rate(Path from, Path to, Conversion conversion) throws Exception {
     Files.deleteIfExists(to);
-    return rate(
-        () -> {
-          try (InputStream in = Files.newInputStream(from);
-              OutputStream out = Files.newOutputStream(to)) {
-            conversion.run(in, out);
-          }
-        });
+    return rate(() -> {
+      try (InputStream in = Files.newInputStream(from);
+          OutputStream out = Files.newOutputStream(to)) {
+        conversion.run(in, out);
+      }
+    });
   }
 
   /** What takes a while. */

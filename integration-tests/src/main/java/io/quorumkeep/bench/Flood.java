@@ -78,13 +78,12 @@ final class Flood implements AutoCloseable {
   }
 
   private void connect(Consumer<LoadTarget.Call> calls, int more) {
-    calls.accept(
-        (good, bad) -> {
-          repeat(calls);
-          if (more > 1 && !closed) {
-            connect(calls, more - 1);
-          }
-        });
+    calls.accept((good, bad) -> {
+      repeat(calls);
+      if (more > 1 && !closed) {
+        connect(calls, more - 1);
+      }
+    });
   }
 
   private static Consumer<LoadTarget.Call> overGrpc(
@@ -101,20 +100,18 @@ final class Flood implements AutoCloseable {
       LoadTarget.Call call) {
     ManagedChannel channel = channels.open(node.clientAddress(), caller);
     overGrpc(channel, CallMode.UNARY, requests)
-        .accept(
-            (good, bad) -> {
-              channels.close(channel);
-              call.answered(good, bad);
-            });
+        .accept((good, bad) -> {
+          channels.close(channel);
+          call.answered(good, bad);
+        });
   }
 
   private void repeat(Consumer<LoadTarget.Call> calls) {
     if (!closed) {
-      calls.accept(
-          (good, bad) -> {
-            answered.add(good + bad);
-            repeat(calls);
-          });
+      calls.accept((good, bad) -> {
+        answered.add(good + bad);
+        repeat(calls);
+      });
     }
   }
 

@@ -149,15 +149,14 @@ final class HttpConnectionPool implements AutoCloseable {
                 })
             .connect(address);
     var unused =
-        connecting.addListener(
-            connected -> {
-              if (connected.isSuccess()) {
-                connecting.channel().pipeline().get(Connection.class).send(request, outcome);
-              } else {
-                // Not at once: the next call would fail inside of this one, and so on.
-                loop.execute(() -> outcome.failed(connected.cause()));
-              }
-            });
+        connecting.addListener(connected -> {
+          if (connected.isSuccess()) {
+            connecting.channel().pipeline().get(Connection.class).send(request, outcome);
+          } else {
+            // Not at once: the next call would fail inside of this one, and so on.
+            loop.execute(() -> outcome.failed(connected.cause()));
+          }
+        });
   }
 
   @Override

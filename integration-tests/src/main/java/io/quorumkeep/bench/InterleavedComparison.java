@@ -95,17 +95,16 @@ final class InterleavedComparison {
       add(one, "audit records per cpu second of the servers", records / result.serverCpuMicros());
       add(one, "audit records per cpu second with the load", records / result.cpuMicros());
     }
-    round.forEach(
-        (other, alone) -> {
-          if (other.target().equals(one.target())
-              && other.work().concurrency() == 1
-              && !other.equals(one)) {
-            add(
-                one,
-                "mean latency x one caller",
-                result.measured().latency().getMean() / alone.measured().latency().getMean());
-          }
-        });
+    round.forEach((other, alone) -> {
+      if (other.target().equals(one.target())
+          && other.work().concurrency() == 1
+          && !other.equals(one)) {
+        add(
+            one,
+            "mean latency x one caller",
+            result.measured().latency().getMean() / alone.measured().latency().getMean());
+      }
+    });
     for (Work work : Arrays.asList(one.ofPeer(), one.work())) {
       round.entrySet().stream()
           .filter(other -> other.getKey().work().equals(work))

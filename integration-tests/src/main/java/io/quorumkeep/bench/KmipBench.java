@@ -209,21 +209,20 @@ public final class KmipBench implements Callable<Integer> {
   /** With the attributes that KMIP's Create would store, but faster. */
   private static void create(QuorumkeepAdmin admin, IntStream numbers) {
     BatchCreateKeysRequest.Builder batch = BatchCreateKeysRequest.newBuilder();
-    numbers.forEach(
-        number ->
-            batch
-                .addRequestsBuilder()
-                .setRequestId(UUID.randomUUID().toString())
-                .setParent("namespaces/bench")
-                .setKeyId(id(number))
-                .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256)
-                .setWithoutEnd(true)
-                .addAttributes(Attribute.newBuilder().setName("Name").setValue(name(number)))
-                .addAttributes(
-                    Attribute.newBuilder()
-                        .setName("Object Type")
-                        .setType(AttributeType.ATTRIBUTE_TYPE_ENUMERATION)
-                        .setValue("2")));
+    numbers.forEach(number ->
+        batch
+            .addRequestsBuilder()
+            .setRequestId(UUID.randomUUID().toString())
+            .setParent("namespaces/bench")
+            .setKeyId(id(number))
+            .setAlgorithm(KeyAlgorithm.KEY_ALGORITHM_AES_256)
+            .setWithoutEnd(true)
+            .addAttributes(Attribute.newBuilder().setName("Name").setValue(name(number)))
+            .addAttributes(
+                Attribute.newBuilder()
+                    .setName("Object Type")
+                    .setType(AttributeType.ATTRIBUTE_TYPE_ENUMERATION)
+                    .setValue("2")));
     // A request ID makes it safe to send a batch again that was refused in part.
     Await.until(
         "the objects are created",

@@ -37,14 +37,13 @@ final class LibraryLoad implements AutoCloseable {
   }
 
   Consumer<LoadTarget.Call> of(KeyServiceTarget keys, BenchRequests requests) {
-    return calling(
-        () -> {
-          if (keys.createsNext()) {
-            client.admin().createKey(requests.create());
-          } else {
-            client.retrieve(keys.nextName()).close();
-          }
-        });
+    return calling(() -> {
+      if (keys.createsNext()) {
+        client.admin().createKey(requests.create());
+      } else {
+        client.retrieve(keys.nextName()).close();
+      }
+    });
   }
 
   /** Sends the same requests repeatedly, in turn. */

@@ -67,13 +67,12 @@ final class OpenLoopLoad {
     long due = (long) ((System.nanoTime() - startNanos) / intervalNanos);
     while (started < due && inFlight.tryAcquire()) {
       long dueNanos = startNanos + (long) (++started * intervalNanos);
-      target.call(
-          (good, bad) -> {
-            latency.recordValue(Math.max(0, System.nanoTime() - dueNanos));
-            answers.addAndGet(good);
-            failures.addAndGet(bad);
-            inFlight.release();
-          });
+      target.call((good, bad) -> {
+        latency.recordValue(Math.max(0, System.nanoTime() - dueNanos));
+        answers.addAndGet(good);
+        failures.addAndGet(bad);
+        inFlight.release();
+      });
     }
   }
 }

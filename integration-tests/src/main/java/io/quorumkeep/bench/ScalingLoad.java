@@ -147,11 +147,9 @@ final class ScalingLoad implements AutoCloseable {
                 load.failures(),
                 (double) load.answers() / (cluster.entries() - entriesBefore),
                 idleCores));
-    after.forEach(
-        (node, used) ->
-            line.append(' ')
-                .append(
-                    Math.round((used - before.getOrDefault(node, 0.0)) * 1e6 / load.answers())));
+    after.forEach((node, used) ->
+        line.append(' ')
+            .append(Math.round((used - before.getOrDefault(node, 0.0)) * 1e6 / load.answers())));
     out.accept(line.toString());
     search.record(load.failures() == 0 && latency.getTotalCount() > 0 && p99 < MAX_P99.toNanos());
   }

@@ -82,15 +82,14 @@ public final class YearBench implements Callable<Integer> {
   private YearOfUses build(Path directory, long count) throws IOException, InterruptedException {
     YearOfUses year = new YearOfUses(directory, new YearOfUses.Size(1_000, 100, keysEach, count));
     ExportedCounts exported = new ExportedCounts(year);
-    year.build(
-        day -> {
-          exported
-              .files("audit.ndjson.until-")
-              .forEach(file -> exported.read(file, /* thenDelete= */ true));
-          if (day % 40 == 39) {
-            say("day %d of %d", day + 1, YearOfUses.DAYS);
-          }
-        });
+    year.build(day -> {
+      exported
+          .files("audit.ndjson.until-")
+          .forEach(file -> exported.read(file, /* thenDelete= */ true));
+      if (day % 40 == 39) {
+        say("day %d of %d", day + 1, YearOfUses.DAYS);
+      }
+    });
     exported.files("audit.ndjson").forEach(file -> exported.read(file, /* thenDelete= */ false));
     exported.compare(90, 121);
     exported.compare(308, 400);

@@ -29,9 +29,8 @@ import java.util.concurrent.CompletableFuture;
 public final class InProcessNode implements AutoCloseable {
   private final CompletableFuture<Void> halted = new CompletableFuture<>();
   private final FencingHaltPolicy fencing =
-      new FencingHaltPolicy(
-          (reason, cause) ->
-              halted.completeExceptionally(new IllegalStateException(reason, cause)));
+      new FencingHaltPolicy((reason, cause) ->
+          halted.completeExceptionally(new IllegalStateException(reason, cause)));
   private final Node node;
 
   /**
@@ -66,15 +65,14 @@ public final class InProcessNode implements AutoCloseable {
   public void awaitReady() {
     await()
         .atMost(ChaosInvariants.TIMEOUT)
-        .untilAsserted(
-            () -> {
-              throwIfFailed();
-              assertThat(
-                      node.readiness().stream()
-                          .filter(HealthCheck::required)
-                          .map(check -> check.problem().get()))
-                  .containsOnly(Optional.empty());
-            });
+        .untilAsserted(() -> {
+          throwIfFailed();
+          assertThat(
+                  node.readiness().stream()
+                      .filter(HealthCheck::required)
+                      .map(check -> check.problem().get()))
+              .containsOnly(Optional.empty());
+        });
   }
 
   /** Stops the node, and throws if it had failed. */
@@ -88,10 +86,9 @@ public final class InProcessNode implements AutoCloseable {
     var unused = halted.getNow(null);
     fencing
         .fault()
-        .ifPresent(
-            fault -> {
-              throw new IllegalStateException("the node is fenced: " + fault.description());
-            });
+        .ifPresent(fault -> {
+          throw new IllegalStateException("the node is fenced: " + fault.description());
+        });
   }
 
   private record ShiftedTime(Duration ahead) implements TimeSource {

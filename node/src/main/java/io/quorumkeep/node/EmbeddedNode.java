@@ -101,10 +101,9 @@ public final class EmbeddedNode implements AutoCloseable {
             new DevelopmentPki(Clock.systemUTC(), CERTIFICATE_VALIDITY, CERTIFICATE_VALIDITY));
     this.config = layOut(directory, pki, settings);
     this.fencing =
-        new FencingHaltPolicy(
-            (reason, cause) ->
-                halted.completeExceptionally(
-                    new IllegalStateException("the node halted while " + reason, cause)));
+        new FencingHaltPolicy((reason, cause) ->
+            halted.completeExceptionally(
+                new IllegalStateException("the node halted while " + reason, cause)));
   }
 
   /** Starts the node, and returns when it is ready. */

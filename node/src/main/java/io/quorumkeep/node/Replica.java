@@ -403,12 +403,11 @@ public final class Replica implements AutoCloseable {
     for (WitnessClient witness : ports.witnesses()) {
       witness
           .certificate()
-          .filter(
-              each ->
-                  ProductionCheck.isRenewalOverdue(
-                      each.getNotBefore().toInstant(),
-                      each.getNotAfter().toInstant(),
-                      ports.time().now()))
+          .filter(each ->
+              ProductionCheck.isRenewalOverdue(
+                  each.getNotBefore().toInstant(),
+                  each.getNotAfter().toInstant(),
+                  ports.time().now()))
           .ifPresent(
               each -> ends.put("witness-" + witness.key().name(), each.getNotAfter().toInstant()));
     }
@@ -470,11 +469,10 @@ public final class Replica implements AutoCloseable {
   CompletableFuture<Void> handOver() {
     return members
         .handOver(raft)
-        .exceptionally(
-            failure -> {
-              LOG.info("leadership was not transferred", failure);
-              return null;
-            });
+        .exceptionally(failure -> {
+          LOG.info("leadership was not transferred", failure);
+          return null;
+        });
   }
 
   public ClusterStateMachine stateMachine() {

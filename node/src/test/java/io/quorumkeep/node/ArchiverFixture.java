@@ -81,12 +81,11 @@ final class ArchiverFixture implements ArchivedCluster {
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(1))
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              now = now.plus(pace);
-              archiver.step();
-              return condition.call();
-            });
+        .until(() -> {
+          now = now.plus(pace);
+          archiver.step();
+          return condition.call();
+        });
   }
 
   void pass(Duration time) {
@@ -99,11 +98,10 @@ final class ArchiverFixture implements ArchivedCluster {
 
   /** A confirmation can itself add an audit record, so it must have ended before the comparison. */
   void catchUp() {
-    runUntil(
-        () -> {
-          await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(confirming::isDone);
-          return confirmedSequence.get() == node.auditSequence();
-        });
+    runUntil(() -> {
+      await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(confirming::isDone);
+      return confirmedSequence.get() == node.auditSequence();
+    });
   }
 
   <A extends Message> CompletableFuture<A> call(Principal caller, Message request) {
@@ -153,10 +151,9 @@ final class ArchiverFixture implements ArchivedCluster {
   public Set<String> recipientsOf(byte[] sealedKeys) {
     return new CmsEscrowSealer(List.of())
         .recipients(sealedKeys).stream()
-            .map(
-                each ->
-                    RecoveryKeyName.of(
-                        new X500Principal(each.issuer()), new BigInteger(each.serialNumber(), 16)))
+            .map(each ->
+                RecoveryKeyName.of(
+                    new X500Principal(each.issuer()), new BigInteger(each.serialNumber(), 16)))
             .collect(Collectors.toSet());
   }
 

@@ -121,23 +121,22 @@ class ArchiverTest {
             .join();
     archiver.catchUp();
 
-    assertRestoresEverything(
-        (state, secrets) -> {
-          KeyMaterialService materials =
-              new KeyMaterialService(
-                  new KeyMaterialWrapper(secrets, new SystemEntropy()),
-                  secrets,
-                  () -> SingleNode.CLUSTER_ID,
-                  state::erasure,
-                  algorithm -> true);
-          KeyUseResult.Allowed use =
-              new KeyUseResult.Allowed(
-                  0, requireNonNull(state.key(name)), requireNonNull(state.version(name, 1)));
-          try (SecretBytes restored = requireNonNull(materials.openOrNull(use, true))) {
-            boolean isSame = restored.lend(bytes -> Arrays.equals(bytes, served));
-            assertThat(isSame).isTrue();
-          }
-        });
+    assertRestoresEverything((state, secrets) -> {
+      KeyMaterialService materials =
+          new KeyMaterialService(
+              new KeyMaterialWrapper(secrets, new SystemEntropy()),
+              secrets,
+              () -> SingleNode.CLUSTER_ID,
+              state::erasure,
+              algorithm -> true);
+      KeyUseResult.Allowed use =
+          new KeyUseResult.Allowed(
+              0, requireNonNull(state.key(name)), requireNonNull(state.version(name, 1)));
+      try (SecretBytes restored = requireNonNull(materials.openOrNull(use, true))) {
+        boolean isSame = restored.lend(bytes -> Arrays.equals(bytes, served));
+        assertThat(isSame).isTrue();
+      }
+    });
   }
 
   @Test
@@ -761,10 +760,8 @@ class ArchiverTest {
     for (int seconds = 0; seconds < 130 && !archiver.hasFoundDamage(); seconds += 10) {
       archiver.pass(Duration.ofSeconds(10));
       createKey();
-      archiver.runUntil(
-          () ->
-              archiver.hasFoundDamage()
-                  || archiver.confirmedSequence.get() == node.auditSequence());
+      archiver.runUntil(() ->
+          archiver.hasFoundDamage() || archiver.confirmedSequence.get() == node.auditSequence());
     }
 
     assertThat(archiver.hasFoundDamage()).isTrue();

@@ -120,13 +120,12 @@ class ErasureScheduleTest {
     PeerId successor = new PeerId("node-" + (next + 1));
     await()
         .ignoreExceptionsInstanceOf(CompletionException.class)
-        .untilAsserted(
-            () -> {
-              if (leader() != next) {
-                replicas.get(leader()).raft().transferLeadership(successor, TIMEOUT).join();
-              }
-              assertThat(leader()).isEqualTo(next);
-            });
+        .untilAsserted(() -> {
+          if (leader() != next) {
+            replicas.get(leader()).raft().transferLeadership(successor, TIMEOUT).join();
+          }
+          assertThat(leader()).isEqualTo(next);
+        });
   }
 
   private int leader() {

@@ -79,10 +79,9 @@ class ErasureTest {
     replicas = LocalReplicas.start(directory);
     await().until(() -> replicas.all().stream().noneMatch(r -> r.materials().isSealed()));
     await()
-        .until(
-            () ->
-                replicas.all().stream()
-                    .allMatch(r -> Feature.KEY_TRAITS.isEnabledAt(r.api().featureLevel())));
+        .until(() ->
+            replicas.all().stream()
+                .allMatch(r -> Feature.KEY_TRAITS.isEnabledAt(r.api().featureLevel())));
   }
 
   @AfterEach
@@ -259,9 +258,8 @@ class ErasureTest {
 
   private void assertSameStateAndReplay() {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(replicas.all().stream().map(ErasureTest::digest).distinct()).hasSize(1));
+        .untilAsserted(() ->
+            assertThat(replicas.all().stream().map(ErasureTest::digest).distinct()).hasSize(1));
     KeyValueStore again = EventReplay.check(replicas.get(0).store());
     assertThat(again.get(Table.ERASURE, RowKeys.single()))
         .isEqualTo(replicas.get(0).store().get(Table.ERASURE, RowKeys.single()));
@@ -281,11 +279,10 @@ class ErasureTest {
   /** A node other than the one that responded may apply the last creation a moment later. */
   private static void awaitMaterials(Replica replica, int epoch, long count) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(replica.stateMachine().erasure().materials().byEpoch())
-                    .containsOnlyKeys(epoch)
-                    .containsValue(count));
+        .untilAsserted(() ->
+            assertThat(replica.stateMachine().erasure().materials().byEpoch())
+                .containsOnlyKeys(epoch)
+                .containsValue(count));
   }
 
   private void awaitEpochs(int node, Integer... epochs) {

@@ -61,9 +61,8 @@ class EscrowedKeyDueTest {
         assertImageOpens(replica.store(), replica.materials(), CARD);
       }
       await()
-          .until(
-              () ->
-                  replicas.all().stream().map(EscrowedKeyDueTest::digest).distinct().count() == 1);
+          .until(() ->
+              replicas.all().stream().map(EscrowedKeyDueTest::digest).distinct().count() == 1);
     }
   }
 

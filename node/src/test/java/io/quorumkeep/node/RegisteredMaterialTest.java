@@ -82,10 +82,9 @@ class RegisteredMaterialTest {
     String digest =
         HexFormat.of().formatHex(Hashing.sha256(PASSWORD.getBytes(StandardCharsets.UTF_8)), 0, 8);
     assertThat(durable)
-        .map(
-            bytes ->
-                bytes.toString(StandardCharsets.ISO_8859_1)
-                    + HexFormat.of().formatHex(bytes.toByteArray()))
+        .map(bytes ->
+            bytes.toString(StandardCharsets.ISO_8859_1)
+                + HexFormat.of().formatHex(bytes.toByteArray()))
         .anyMatch(text -> text.contains("root"))
         .noneMatch(text -> text.contains("horse") || text.contains(digest));
   }

@@ -44,10 +44,8 @@ class ReplicaTest {
       assertThat(material.get(0)).hasSize(64);
       assertThat(material).allMatch(material.get(0)::equals);
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(replicas.all().stream().map(ReplicaTest::digest).distinct())
-                      .hasSize(1));
+          .untilAsserted(() ->
+              assertThat(replicas.all().stream().map(ReplicaTest::digest).distinct()).hasSize(1));
       assertThat(replicas.get(0).stateMachine().usage(name, 1).count()).isEqualTo(3);
     }
   }

@@ -69,16 +69,14 @@ class SealByCommandTest {
     AtomicLong releasedLate = new AtomicLong();
     List<Thread> callers =
         List.of(0, 1, 2).stream()
-            .map(
-                node ->
-                    new Thread(
-                        () -> {
-                          while (!over.get()) {
-                            String late = retrieve(node, confirmed);
-                            released.addAndGet(late.length() < 64 ? 0 : 1);
-                            releasedLate.addAndGet(late.endsWith(" late") ? 1 : 0);
-                          }
-                        }))
+            .map(node ->
+                new Thread(() -> {
+                  while (!over.get()) {
+                    String late = retrieve(node, confirmed);
+                    released.addAndGet(late.length() < 64 ? 0 : 1);
+                    releasedLate.addAndGet(late.endsWith(" late") ? 1 : 0);
+                  }
+                }))
             .toList();
     callers.forEach(Thread::start);
     await().until(() -> released.get() > 100);

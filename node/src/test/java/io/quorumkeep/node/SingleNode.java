@@ -411,15 +411,14 @@ public final class SingleNode implements AutoCloseable {
 
   /** From now on, so much time seems to pass while an escrow copy is made. */
   void slowImages(Duration each) {
-    sealer.beforeEach(
-        () -> {
-          // In so much time, the log has taken what came before.
-          Awaitility.await()
-              .pollInterval(Duration.ofMillis(1))
-              .atMost(TIMEOUT)
-              .until(() -> held() == 0);
-          time.spend(each);
-        });
+    sealer.beforeEach(() -> {
+      // In so much time, the log has taken what came before.
+      Awaitility.await()
+          .pollInterval(Duration.ofMillis(1))
+          .atMost(TIMEOUT)
+          .until(() -> held() == 0);
+      time.spend(each);
+    });
   }
 
   KeyMaterialService materials() {
@@ -531,11 +530,10 @@ public final class SingleNode implements AutoCloseable {
     Awaitility.await()
         .pollInterval(Duration.ofMillis(5))
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              dueTimers.fire();
-              return new StateReader(store).dueAt(time.now(), null, 1).isEmpty();
-            });
+        .until(() -> {
+          dueTimers.fire();
+          return new StateReader(store).dueAt(time.now(), null, 1).isEmpty();
+        });
   }
 
   @Override

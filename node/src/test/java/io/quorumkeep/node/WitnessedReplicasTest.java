@@ -47,11 +47,10 @@ class WitnessedReplicasTest {
         long before = witness.sequence();
         replicas.all().stream().map(this::fresh).toList().stream()
             .map(CompletableFuture::join)
-            .forEach(
-                note -> {
-                  assertThat(Checkpoint.parse(note.text()).sequence()).isGreaterThan(before);
-                  assertThat(note.signatures()).hasSize(3).anyMatch(witness.key()::isNamedBy);
-                });
+            .forEach(note -> {
+              assertThat(Checkpoint.parse(note.text()).sequence()).isGreaterThan(before);
+              assertThat(note.signatures()).hasSize(3).anyMatch(witness.key()::isNamedBy);
+            });
       }
     }
   }

@@ -70,13 +70,12 @@ public record RaftStatus(
    */
   public boolean isQuorum(Predicate<PeerId> nodes) {
     return Stream.of(promoting, demoting)
-        .map(
-            absent ->
-                members.stream()
-                    .filter(Peer::voter)
-                    .map(Peer::id)
-                    .filter(id -> !absent.contains(id))
-                    .toList())
+        .map(absent ->
+            members.stream()
+                .filter(Peer::voter)
+                .map(Peer::id)
+                .filter(id -> !absent.contains(id))
+                .toList())
         .allMatch(half -> 2 * half.stream().filter(nodes).count() > half.size());
   }
 

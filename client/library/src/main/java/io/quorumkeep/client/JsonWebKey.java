@@ -36,7 +36,8 @@ final class JsonWebKey {
     return String.format(
         Locale.ROOT,
         """
-    {"kty":"EC","crv":"%s","x":"%s","y":"%s","kid":"%s"}""",
+        {"kty":"EC","crv":"%s","x":"%s","y":"%s","kid":"%s"}\
+        """,
         curve,
         base64(Arrays.copyOfRange(der, y - bytes, y)),
         base64(Arrays.copyOfRange(der, y, der.length)),
@@ -48,7 +49,8 @@ final class JsonWebKey {
     return String.format(
         Locale.ROOT,
         """
-    {"kty":"OKP","crv":"%s","x":"%s","kid":"%s"}""",
+        {"kty":"OKP","crv":"%s","x":"%s","kid":"%s"}\
+        """,
         curve,
         base64(Arrays.copyOfRange(der, der.length - 32, der.length)),
         key.keyVersion());
@@ -62,7 +64,8 @@ final class JsonWebKey {
       return String.format(
           Locale.ROOT,
           """
-      {"kty":"RSA","n":"%s","e":"%s","kid":"%s"}""",
+          {"kty":"RSA","n":"%s","e":"%s","kid":"%s"}\
+          """,
           unsigned(rsa.getModulus()),
           unsigned(rsa.getPublicExponent()),
           key.keyVersion());

@@ -129,10 +129,9 @@ class BatchTest {
     cluster.node(0).refuse("Compute", FakeErrors.noLeader());
 
     assertThat(decrypt(3_000, 4))
-        .allSatisfy(
-            result ->
-                assertThatThrownBy(result::join)
-                    .hasCauseInstanceOf(QuorumkeepException.Unavailable.class));
+        .allSatisfy(result ->
+            assertThatThrownBy(result::join)
+                .hasCauseInstanceOf(QuorumkeepException.Unavailable.class));
     assertThat(cluster.requests(ComputeRequest.class))
         .as("four calls, two attempts")
         .hasSizeLessThanOrEqualTo(8);
@@ -142,14 +141,13 @@ class BatchTest {
   void givenOperationThatThrows_whenBatched_thenNothingIsSent() {
     List<CompletableFuture<DataKeyPair>> started = new ArrayList<>();
 
-    assertThatThrownBy(
-            () ->
-                client.batch(
-                    List.of("EC_P256", "P-256"),
-                    (crypto, type) -> {
-                      started.add(crypto.generateDataKeyPair("pay/card", type, NONE));
-                      return started.get(0);
-                    }))
+    assertThatThrownBy(() ->
+            client.batch(
+                List.of("EC_P256", "P-256"),
+                (crypto, type) -> {
+                  started.add(crypto.generateDataKeyPair("pay/card", type, NONE));
+                  return started.get(0);
+                }))
         .hasMessageContaining("not a key type: \"P-256\"");
 
     await().atMost(FakeCluster.PATIENCE).until(started.get(0)::isCompletedExceptionally);

@@ -222,13 +222,12 @@ class CoalescingTest {
     connect(
         cluster
             .client()
-            .interceptor(
-                call -> {
-                  if (call.method().endsWith("/RetrieveKey")) {
-                    call.setHeader(TraceHeaders.PARENT, "trace-" + traces.incrementAndGet());
-                  }
-                  return failure -> {};
-                }));
+            .interceptor(call -> {
+              if (call.method().endsWith("/RetrieveKey")) {
+                call.setHeader(TraceHeaders.PARENT, "trace-" + traces.incrementAndGet());
+              }
+              return failure -> {};
+            }));
 
     gather(i -> client.retrieveAsync("pay/card")).forEach(key -> key.join().close());
 

@@ -211,11 +211,10 @@ class FailoverTest {
 
       await()
           .atMost(FakeCluster.PATIENCE)
-          .until(
-              () -> {
-                client.retrieve(CARD).close();
-                return cluster.node(0).connections() > 1;
-              });
+          .until(() -> {
+            client.retrieve(CARD).close();
+            return cluster.node(0).connections() > 1;
+          });
     }
   }
 
@@ -283,16 +282,14 @@ class FailoverTest {
   private void awaitCallsAt(QuorumkeepClient client, Integer... nodes) {
     await()
         .atMost(FakeCluster.PATIENCE)
-        .untilAsserted(
-            () -> {
-              cluster.nodes().forEach(FakeNode::forgetRequests);
-              IntStream.range(0, 6).forEach(call -> client.retrieve(CARD).close());
-              assertThat(
-                      IntStream.range(0, 3)
-                          .filter(
-                              each ->
-                                  !cluster.node(each).requests(RetrieveKeyRequest.class).isEmpty()))
-                  .containsExactly(nodes);
-            });
+        .untilAsserted(() -> {
+          cluster.nodes().forEach(FakeNode::forgetRequests);
+          IntStream.range(0, 6).forEach(call -> client.retrieve(CARD).close());
+          assertThat(
+                  IntStream.range(0, 3)
+                      .filter(
+                          each -> !cluster.node(each).requests(RetrieveKeyRequest.class).isEmpty()))
+              .containsExactly(nodes);
+        });
   }
 }

@@ -118,11 +118,10 @@ class ReEncryptionTest {
 
   @Test
   void givenDamagedCiphertext_whenReEncrypted_thenTheOthersAreDone() {
-    answer(
-        ciphertext ->
-            ciphertext.byteAt(3) == 7
-                ? refused(Code.INVALID_ARGUMENT, "INPUT_REFUSED")
-                : made(ciphertext).build());
+    answer(ciphertext ->
+        ciphertext.byteAt(3) == 7
+            ? refused(Code.INVALID_ARGUMENT, "INPUT_REFUSED")
+            : made(ciphertext).build());
 
     List<ReEncryptionResult<Integer>> results = reEncrypt(10, 4).toList();
 
@@ -133,12 +132,11 @@ class ReEncryptionTest {
   @Test
   void givenBusyNode_whenReEncrypted_thenOnlyWhatWasNotDoneIsSentAgain() {
     ConcurrentHashMap<ByteString, AtomicInteger> asked = new ConcurrentHashMap<>();
-    answer(
-        ciphertext ->
-            asked.computeIfAbsent(ciphertext, any -> new AtomicInteger()).incrementAndGet() == 1
-                    && ciphertext.byteAt(3) % 5 == 0
-                ? refused(Code.UNAVAILABLE, "NO_LEADER")
-                : made(ciphertext).build());
+    answer(ciphertext ->
+        asked.computeIfAbsent(ciphertext, any -> new AtomicInteger()).incrementAndGet() == 1
+                && ciphertext.byteAt(3) % 5 == 0
+            ? refused(Code.UNAVAILABLE, "NO_LEADER")
+            : made(ciphertext).build());
 
     List<ReEncryptionResult<Integer>> results = reEncrypt(100, 4).toList();
 

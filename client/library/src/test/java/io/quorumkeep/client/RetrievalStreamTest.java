@@ -194,13 +194,12 @@ class RetrievalStreamTest {
     futures.add(stream.retrieve(CARD));
 
     assertThat(futures)
-        .allSatisfy(
-            future ->
-                assertThat(future)
-                    .failsWithin(FakeCluster.PATIENCE)
-                    .withThrowableThat()
-                    .havingCause()
-                    .isInstanceOf(QuorumkeepException.Cancelled.class));
+        .allSatisfy(future ->
+            assertThat(future)
+                .failsWithin(FakeCluster.PATIENCE)
+                .withThrowableThat()
+                .havingCause()
+                .isInstanceOf(QuorumkeepException.Cancelled.class));
   }
 
   @Test

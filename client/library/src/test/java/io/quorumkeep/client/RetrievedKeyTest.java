@@ -47,13 +47,12 @@ class RetrievedKeyTest {
     byte[] bytes = MATERIAL.clone();
     RetrievedKey key = keyOf(bytes);
 
-    key.useMaterial(
-        material -> {
-          key.close();
-          assertThat(material).isEqualTo(MATERIAL);
-          assertThatIllegalStateException().isThrownBy(() -> key.useMaterial(more -> {}));
-          assertThat(material).isEqualTo(MATERIAL);
-        });
+    key.useMaterial(material -> {
+      key.close();
+      assertThat(material).isEqualTo(MATERIAL);
+      assertThatIllegalStateException().isThrownBy(() -> key.useMaterial(more -> {}));
+      assertThat(material).isEqualTo(MATERIAL);
+    });
 
     assertThat(bytes).containsOnly(0);
   }
@@ -63,12 +62,10 @@ class RetrievedKeyTest {
     byte[] bytes = MATERIAL.clone();
     RetrievedKey key = keyOf(bytes);
 
-    assertThatThrownBy(
-            () ->
-                key.useMaterial(
-                    material -> {
-                      throw new InvalidKeyException("checked");
-                    }))
+    assertThatThrownBy(() ->
+            key.useMaterial(material -> {
+              throw new InvalidKeyException("checked");
+            }))
         .isInstanceOf(InvalidKeyException.class);
     key.close();
 

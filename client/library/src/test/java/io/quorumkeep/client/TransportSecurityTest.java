@@ -144,17 +144,14 @@ class TransportSecurityTest {
   void givenServerWithoutTls_whenCalled_thenItSaysSo() throws IOException {
     try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       CompletableFuture<Void> served =
-          CompletableFuture.runAsync(
-              () -> {
-                try (Socket socket = plain.accept()) {
-                  socket
-                      .getOutputStream()
-                      .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII));
-                  var unused = socket.getInputStream().readAllBytes();
-                } catch (IOException e) {
-                  throw new UncheckedIOException(e);
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try (Socket socket = plain.accept()) {
+              socket.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII));
+              var unused = socket.getInputStream().readAllBytes();
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
       try (QuorumkeepClient client =
           builder(pki.caller())
               .nodes("127.0.0.1:" + plain.getLocalPort())
@@ -232,13 +229,12 @@ class TransportSecurityTest {
   @Test
   void givenKeyOfAnotherCertificate_whenBuilt_thenItSaysThatTheyDoNotMatch() {
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                QuorumkeepClient.builder()
-                    .nodes("127.0.0.1")
-                    .identity(pki.caller(), TestPki.keyOf(other.caller()))
-                    .trust(pki.authority())
-                    .build())
+        .isThrownBy(() ->
+            QuorumkeepClient.builder()
+                .nodes("127.0.0.1")
+                .identity(pki.caller(), TestPki.keyOf(other.caller()))
+                .trust(pki.authority())
+                .build())
         .withMessageContaining("does not match the certificate");
   }
 

@@ -28,11 +28,10 @@ public final class QuorumkeepAutoConfiguration {
       ObjectProvider<ObservationRegistry> observations,
       ObjectProvider<QuorumkeepClientCustomizer> customizers) {
     return new ClientFactory(properties, bundles)
-        .create(
-            builder -> {
-              observations.ifUnique(
-                  registry -> builder.interceptor(new MicrometerInterceptor(registry)));
-              customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-            });
+        .create(builder -> {
+          observations.ifUnique(
+              registry -> builder.interceptor(new MicrometerInterceptor(registry)));
+          customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+        });
   }
 }

@@ -126,10 +126,9 @@ class SettingsTest {
         "quorumkeep.ssl-bundle: SSL bundle name 'pey'");
     bundled
         .withPropertyValues("spring.ssl.bundle.pem.pay.truststore.certificate=" + node.ca().toUri())
-        .run(
-            context ->
-                assertThat(context.getBean(QuorumkeepClient.class).encrypt("pay/card", DATA, DATA))
-                    .isNotEmpty());
+        .run(context ->
+            assertThat(context.getBean(QuorumkeepClient.class).encrypt("pay/card", DATA, DATA))
+                .isNotEmpty());
   }
 
   @Test

@@ -23,11 +23,10 @@ final class SpringContextCustomizerFactory implements ContextCustomizerFactory {
 
   private static Optional<NodeScope> scopeOf(Class<?> testClass) {
     return NodeScope.declaredBy(testClass)
-        .or(
-            () ->
-                TestContextAnnotationUtils.searchEnclosingClass(testClass)
-                    ? scopeOf(testClass.getEnclosingClass())
-                    : Optional.empty());
+        .or(() ->
+            TestContextAnnotationUtils.searchEnclosingClass(testClass)
+                ? scopeOf(testClass.getEnclosingClass())
+                : Optional.empty());
   }
 
   /** Spring reuses a context for equal customizers, so exactly for tests with the same node. */

@@ -62,11 +62,10 @@ public final class DevMain implements Callable<Integer> {
   public static void main(String[] arguments) {
     System.exit(
         new CommandLine(new DevMain())
-            .setExecutionExceptionHandler(
-                (failure, command, parsed) -> {
-                  command.getErr().println("error: " + failure.getMessage());
-                  return WRONG;
-                })
+            .setExecutionExceptionHandler((failure, command, parsed) -> {
+              command.getErr().println("error: " + failure.getMessage());
+              return WRONG;
+            })
             .execute(arguments));
   }
 

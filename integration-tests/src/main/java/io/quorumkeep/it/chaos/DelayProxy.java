@@ -72,11 +72,10 @@ public final class DelayProxy implements AutoCloseable {
   private long forward(Socket from, Socket to) throws IOException, InterruptedException {
     BlockingQueue<Packet> inFlight = new ArrayBlockingQueue<>(WINDOW_PACKETS);
     Future<?> reader =
-        threads.submit(
-            () -> {
-              read(from, inFlight);
-              return null;
-            });
+        threads.submit(() -> {
+          read(from, inFlight);
+          return null;
+        });
     try {
       to.setTcpNoDelay(true);
       long forwarded = 0;

@@ -104,13 +104,12 @@ final class MembershipTrials implements Callable<Integer> {
         lasting.toMillis());
     news.flush();
     CompletableFuture<Void> harm =
-        CompletableFuture.runAsync(
-            () -> {
-              Await.pause(before);
-              fault.strike(victim);
-              Await.pause(lasting);
-              fault.healFully(victim);
-            });
+        CompletableFuture.runAsync(() -> {
+          Await.pause(before);
+          fault.strike(victim);
+          Await.pause(lasting);
+          fault.healFully(victim);
+        });
     change.action().run();
     harm.join();
   }
@@ -142,11 +141,10 @@ final class MembershipTrials implements Callable<Integer> {
     return cluster.nodes().stream()
         .filter(node -> !members.contains(node))
         .findFirst()
-        .map(
-            node -> {
-              node.loseDisk();
-              return node;
-            })
+        .map(node -> {
+          node.loseDisk();
+          return node;
+        })
         .orElse(null);
   }
 

@@ -53,16 +53,15 @@ final class PeakMemoryTracker implements AutoCloseable {
   /** A line for each process. */
   synchronized List<String> lines() {
     return peaks.entrySet().stream()
-        .map(
-            peak ->
-                String.format(
-                    Locale.ROOT,
-                    "%-32s %8d MiB%s",
-                    peak.getKey(),
-                    peak.getValue() / BYTES_IN_MIB,
-                    isGood(peak.getKey(), peak.getValue())
-                        ? ""
-                        : ": MORE THAN " + mostOf(peak.getKey())))
+        .map(peak ->
+            String.format(
+                Locale.ROOT,
+                "%-32s %8d MiB%s",
+                peak.getKey(),
+                peak.getValue() / BYTES_IN_MIB,
+                isGood(peak.getKey(), peak.getValue())
+                    ? ""
+                    : ": MORE THAN " + mostOf(peak.getKey())))
         .toList();
   }
 

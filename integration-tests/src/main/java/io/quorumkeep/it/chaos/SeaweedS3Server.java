@@ -55,11 +55,10 @@ public final class SeaweedS3Server implements AutoCloseable {
     Await.until(
         "the S3 server responds", Duration.ofMinutes(2), () -> succeeds(client::listBuckets));
     client.createBucket(create -> create.bucket(BUCKET));
-    client.putBucketVersioning(
-        put ->
-            put.bucket(BUCKET)
-                .versioningConfiguration(
-                    versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
+    client.putBucketVersioning(put ->
+        put.bucket(BUCKET)
+            .versioningConfiguration(
+                versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
     // The gateway can respond before it has a volume to write to.
     Await.until(
         "the S3 server accepts writes", Duration.ofMinutes(2), () -> succeeds(this::writeProbe));

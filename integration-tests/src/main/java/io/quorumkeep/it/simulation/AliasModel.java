@@ -85,10 +85,8 @@ final class AliasModel implements AreaModel {
     for (String namespace : List.of("ns0", "ns1")) {
       state
           .aliases(namespace, "", Integer.MAX_VALUE)
-          .forEach(
-              (id, target) ->
-                  found.put(
-                      "namespaces/" + namespace + " " + id, target.keyIn(namespace).toString()));
+          .forEach((id, target) ->
+              found.put("namespaces/" + namespace + " " + id, target.keyIn(namespace).toString()));
     }
     return found;
   }

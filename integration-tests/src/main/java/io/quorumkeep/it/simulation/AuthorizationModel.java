@@ -55,13 +55,10 @@ final class AuthorizationModel {
   private Map<String, GrantModel> meeting(long seq, Situation request) {
     Map<String, GrantModel> met = new TreeMap<>(grantsAt(seq));
     met.entrySet()
-        .removeIf(
-            each -> {
-              GrantModel grant = each.getValue();
-              return !grant
-                  .conditions()
-                  .areMet(request, grant.deny(), used(each.getKey(), request));
-            });
+        .removeIf(each -> {
+          GrantModel grant = each.getValue();
+          return !grant.conditions().areMet(request, grant.deny(), used(each.getKey(), request));
+        });
     return met;
   }
 
@@ -285,9 +282,8 @@ final class AuthorizationModel {
     boolean mayRevoke =
         grantsAt(record.sequence()).values().stream()
             .filter(grant -> grant.role().equals(record.resource()))
-            .allMatch(
-                grant ->
-                    mayI(record.sequence(), record.principal(), "REVOKE_GRANT", grant.resource()));
+            .allMatch(grant ->
+                mayI(record.sequence(), record.principal(), "REVOKE_GRANT", grant.resource()));
     return narrows && !mayRevoke ? "PERMISSION_DENIED" : "";
   }
 
@@ -335,14 +331,13 @@ final class AuthorizationModel {
     }
     long agreed =
         proposal.approvers().stream()
-            .filter(
-                who ->
-                    mayI(
-                        record.sequence(),
-                        who,
-                        "APPROVE_PROPOSAL",
-                        proposal.scope(),
-                        deniesFor(record.sequence(), proposal.target())))
+            .filter(who ->
+                mayI(
+                    record.sequence(),
+                    who,
+                    "APPROVE_PROPOSAL",
+                    proposal.scope(),
+                    deniesFor(record.sequence(), proposal.target())))
             .count();
     return agreed >= Math.max(needed, proposal.required()) ? "" : "APPROVALS_MISSING";
   }

@@ -52,9 +52,8 @@ record ClusterRequests(RequestFactory calls, SimEnvironment world, SeededRandom 
                 RotateRootKeysResponse.class,
                 response ->
                     response.getRotatedNodesList().stream()
-                        .allMatch(
-                            node ->
-                                rootKeys().getOrDefault(node, 0) > before.getOrDefault(node, 0))));
+                        .allMatch(node ->
+                            rootKeys().getOrDefault(node, 0) > before.getOrDefault(node, 0))));
   }
 
   private Map<String, Integer> rootKeys() {

@@ -417,11 +417,10 @@ final class ComputationRequests {
       Function<ByteString, Message.Builder> request,
       Expectation expected) {
     KeyVersionName name = KeyVersionName.parse(version);
-    later(
-        () ->
-            isForged()
-                ? process(name, request.apply(changed(genuine))).expecting(Expectation.REFUSAL)
-                : process(name, request.apply(genuine)).expecting(expected));
+    later(() ->
+        isForged()
+            ? process(name, request.apply(changed(genuine))).expecting(Expectation.REFUSAL)
+            : process(name, request.apply(genuine)).expecting(expected));
   }
 
   private void later(Supplier<SimRequest> request) {

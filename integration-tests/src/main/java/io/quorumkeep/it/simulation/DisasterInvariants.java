@@ -200,13 +200,12 @@ final class DisasterInvariants {
       for (Use use : uses) {
         check(use, restored, wrapper);
       }
-      restrictions.forEach(
-          (what, holds) -> {
-            count("restrictions checked");
-            if (!holds.test(restored)) {
-              world.journal().violated("R18", what + " was reported as off-site, and is lost");
-            }
-          });
+      restrictions.forEach((what, holds) -> {
+        count("restrictions checked");
+        if (!holds.test(restored)) {
+          world.journal().violated("R18", what + " was reported as off-site, and is lost");
+        }
+      });
     } catch (IOException | RuntimeException e) {
       world.journal().violated("R18", "the restore fails: " + e);
     }
@@ -305,13 +304,12 @@ final class DisasterInvariants {
     }
     count("erasure checks");
     String secret = HexFormat.of().formatHex(firstSecret);
-    objects.forEach(
-        (path, content) -> {
-          if (SimRecoveryKeyHolder.isSealed(content)
-              && HexFormat.of().formatHex(world.safe().open(content)).contains(secret)) {
-            world.journal().violated("S9", path + " holds the secret of an erased epoch");
-          }
-        });
+    objects.forEach((path, content) -> {
+      if (SimRecoveryKeyHolder.isSealed(content)
+          && HexFormat.of().formatHex(world.safe().open(content)).contains(secret)) {
+        world.journal().violated("S9", path + " holds the secret of an erased epoch");
+      }
+    });
   }
 
   /** Whether a recovery key that no node has any more opens nothing. */

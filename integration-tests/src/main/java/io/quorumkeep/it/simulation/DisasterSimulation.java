@@ -76,15 +76,14 @@ final class DisasterSimulation {
     // These replace the reference model, which knows no off-site policy.
     world
         .truth()
-        .listen(
-            record -> {
-              if (record.reason().equals(RejectionReason.NOT_YET_OFF_SITE.name())) {
-                invariants.count("refused as not off-site");
-              }
-              if (new AuditRecordDetails(record).text("damaged").equals("true")) {
-                invariants.reportedDamage();
-              }
-            });
+        .listen(record -> {
+          if (record.reason().equals(RejectionReason.NOT_YET_OFF_SITE.name())) {
+            invariants.count("refused as not off-site");
+          }
+          if (new AuditRecordDetails(record).text("damaged").equals("true")) {
+            invariants.reportedDamage();
+          }
+        });
     world.truth().examine(() -> {});
     this.nodes = Simulation.newNodes(world, random, firstSecret);
     nodes.forEach(
@@ -130,11 +129,10 @@ final class DisasterSimulation {
         "the feature level",
         () ->
             nodes.stream()
-                .allMatch(
-                    node ->
-                        node.isUp()
-                            && new StateReader(node.store()).features().level()
-                                >= Feature.OFFSITE_POLICY.level()));
+                .allMatch(node ->
+                    node.isUp()
+                        && new StateReader(node.store()).features().level()
+                            >= Feature.OFFSITE_POLICY.level()));
     await(
         "the recovery keys",
         () ->

@@ -308,10 +308,9 @@ final class DisasterWorkload {
     var unused =
         client
             .call(request.build(), type)
-            .thenAccept(
-                response -> {
-                  responses++;
-                  client.world().loop().after(0, client.life(), () -> then.accept(response));
-                });
+            .thenAccept(response -> {
+              responses++;
+              client.world().loop().after(0, client.life(), () -> then.accept(response));
+            });
   }
 }

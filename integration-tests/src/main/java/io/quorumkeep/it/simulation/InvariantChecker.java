@@ -104,14 +104,13 @@ final class InvariantChecker {
     List<KeyVersionName> found = new ArrayList<>();
     referenceModel
         .keysNow()
-        .forEach(
-            (resource, key) -> {
-              for (int number = 1; number <= key.current(); number++) {
-                if (wanted.test(key.version(number))) {
-                  found.add(new KeyVersionName(KeyName.parse(resource), number));
-                }
-              }
-            });
+        .forEach((resource, key) -> {
+          for (int number = 1; number <= key.current(); number++) {
+            if (wanted.test(key.version(number))) {
+              found.add(new KeyVersionName(KeyName.parse(resource), number));
+            }
+          }
+        });
     return found;
   }
 
@@ -308,11 +307,10 @@ final class InvariantChecker {
     Set<String> due = new TreeSet<>();
     referenceModel
         .keysNow()
-        .forEach(
-            (resource, model) -> {
-              compareKey(KeyName.parse(resource), model);
-              model.deadlines().forEach(each -> due.add(resource + " " + each));
-            });
+        .forEach((resource, model) -> {
+          compareKey(KeyName.parse(resource), model);
+          model.deadlines().forEach(each -> due.add(resource + " " + each));
+        });
     Set<String> indexed = new TreeSet<>();
     for (KeyDeadline each : referenceReplica.state().dueAt(Instant.MAX, null, Integer.MAX_VALUE)) {
       indexed.add(
@@ -382,16 +380,15 @@ final class InvariantChecker {
     referenceModel.keysNow().keySet().stream()
         .map(resource -> referenceReplica.state().key(KeyName.parse(resource)))
         .filter(Objects::nonNull)
-        .forEach(
-            key -> {
-              for (int number = 1; number <= key.currentVersion(); number++) {
-                KeyVersion version = referenceReplica.state().version(key.name(), number);
-                WrappedMaterial material = version == null ? null : version.material();
-                if (version != null && material != null) {
-                  nodes.forEach(node -> checkMaterial(node, key, version, material));
-                }
-              }
-            });
+        .forEach(key -> {
+          for (int number = 1; number <= key.currentVersion(); number++) {
+            KeyVersion version = referenceReplica.state().version(key.name(), number);
+            WrappedMaterial material = version == null ? null : version.material();
+            if (version != null && material != null) {
+              nodes.forEach(node -> checkMaterial(node, key, version, material));
+            }
+          }
+        });
   }
 
   private void checkMaterial(SimNode node, Key key, KeyVersion version, WrappedMaterial material) {

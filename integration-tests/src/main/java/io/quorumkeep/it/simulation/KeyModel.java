@@ -270,11 +270,10 @@ record KeyModel(
   boolean isDue(String operation, int version, long timeMs) {
     return (version == 0 || !version(version).isDestroyed())
         && deadlines().stream()
-            .anyMatch(
-                due ->
-                    due.operation().equals(operation)
-                        && due.version() == version
-                        && due.atMs() <= timeMs);
+            .anyMatch(due ->
+                due.operation().equals(operation)
+                    && due.version() == version
+                    && due.atMs() <= timeMs);
   }
 
   /** An import-only key protects no stored data, so it is destroyed after its last version ends. */

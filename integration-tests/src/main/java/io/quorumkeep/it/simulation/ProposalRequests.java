@@ -223,10 +223,8 @@ final class ProposalRequests {
     }
     KeyVersionName lost = new KeyVersionName(key, Math.max(1, action.version()));
     if (random.chance(500) && !targets.safe().payloadsOf(lost).isEmpty()) {
-      calls.soon(
-          () ->
-              propose(
-                  GuardedAction.ofKey(GuardedOperation.RECOVER_KEY, lost.key(), lost.version())));
+      calls.soon(() ->
+          propose(GuardedAction.ofKey(GuardedOperation.RECOVER_KEY, lost.key(), lost.version())));
     }
     if (action.version() > 0 && random.chance(targets.isDestroyed(lost) ? 700 : 50)) {
       return escrow(SimOperation.DELETE_IMAGE, new KeyVersionName(key, action.version()), id, who);

@@ -33,24 +33,23 @@ record SimAdminClient(SimEnvironment world, List<SimNode> nodes, SeededRandom ra
           node.edge()
               .gateway()
               .answer(new Origin(caller, "10.0.0.1:1"), timeout, request, BatchCalls::copy)
-              .whenComplete(
-                  (response, failure) ->
-                      world
-                          .loop()
-                          .after(
-                              random.between(0, world.plan().networkNanos()),
-                              life,
-                              () -> {
-                                if (failure != null) {
-                                  result.completeExceptionally(failure);
-                                } else if (world.journal().strikes(Fault.CLIENT_ANSWER_LOST, 20)) {
-                                  result.completeExceptionally(
-                                      new IOException("the response was lost"));
-                                } else {
-                                  world.journal().served(request);
-                                  result.complete(type.cast(response));
-                                }
-                              }));
+              .whenComplete((response, failure) ->
+                  world
+                      .loop()
+                      .after(
+                          random.between(0, world.plan().networkNanos()),
+                          life,
+                          () -> {
+                            if (failure != null) {
+                              result.completeExceptionally(failure);
+                            } else if (world.journal().strikes(Fault.CLIENT_ANSWER_LOST, 20)) {
+                              result.completeExceptionally(
+                                  new IOException("the response was lost"));
+                            } else {
+                              world.journal().served(request);
+                              result.complete(type.cast(response));
+                            }
+                          }));
     }
     watch(result, node.life(), world.loop().nowNanos() + timeout.toNanos());
     return result;

@@ -242,16 +242,14 @@ final class SimApiEndpoint {
       CompletableFuture<T> future, Function<T, SimResponse> reply, Consumer<SimResponse> answered) {
     var unused =
         future
-            .handle(
-                (outcome, failure) -> {
-                  answered.accept(failure == null ? reply.apply(outcome) : failed(failure));
-                  return null;
-                })
-            .exceptionally(
-                thrown -> {
-                  journal.violated("R8", "checking a response failed with " + thrown);
-                  return null;
-                });
+            .handle((outcome, failure) -> {
+              answered.accept(failure == null ? reply.apply(outcome) : failed(failure));
+              return null;
+            })
+            .exceptionally(thrown -> {
+              journal.violated("R8", "checking a response failed with " + thrown);
+              return null;
+            });
   }
 
   private SimResponse read(SimRequest call, Message shown) {

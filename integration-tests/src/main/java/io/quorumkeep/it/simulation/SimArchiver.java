@@ -142,15 +142,14 @@ final class SimArchiver implements ArchivedCluster {
         .call(
             ReadBackupRequest.newBuilder().setBackup(backup).setPart(first).build(),
             ReadBackupResponse.class)
-        .thenCompose(
-            part -> {
-              byte[] length =
-                  ByteBuffer.allocate(Integer.BYTES).putInt(part.getContent().size()).array();
-              ByteString framed = ByteString.copyFrom(length).concat(part.getContent());
-              return part.getLast()
-                  ? CompletableFuture.completedFuture(framed)
-                  : parts(backup, first + 1).thenApply(framed::concat);
-            });
+        .thenCompose(part -> {
+          byte[] length =
+              ByteBuffer.allocate(Integer.BYTES).putInt(part.getContent().size()).array();
+          ByteString framed = ByteString.copyFrom(length).concat(part.getContent());
+          return part.getLast()
+              ? CompletableFuture.completedFuture(framed)
+              : parts(backup, first + 1).thenApply(framed::concat);
+        });
   }
 
   private static void write(Folder folder, String file, byte[] content) {

@@ -71,12 +71,11 @@ final class SimNetwork {
           var unused =
               target
                   .answer(message.from(), message.method(), message.request())
-                  .thenAccept(
-                      bytes -> {
-                        if (!journal.strikes(Fault.PEER_ANSWER_LOST, 30)) {
-                          loop.after(travelNanos(), caller, () -> answer.complete(bytes));
-                        }
-                      });
+                  .thenAccept(bytes -> {
+                    if (!journal.strikes(Fault.PEER_ANSWER_LOST, 30)) {
+                      loop.after(travelNanos(), caller, () -> answer.complete(bytes));
+                    }
+                  });
         });
   }
 

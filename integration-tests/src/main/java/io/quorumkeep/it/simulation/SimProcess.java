@@ -197,11 +197,10 @@ final class SimProcess {
     boolean fails = world.journal().strikes(Fault.HISTORY_STAYS, 100);
     long delay = random.between(MILLISECOND, 200 * MILLISECOND);
     world.loop().after(delay, life, () -> due.complete(null));
-    return due.thenCompose(
-        now ->
-            fails
-                ? CompletableFuture.failedFuture(new StoreException("history stays"))
-                : node.dropHistory());
+    return due.thenCompose(now ->
+        fails
+            ? CompletableFuture.failedFuture(new StoreException("history stays"))
+            : node.dropHistory());
   }
 
   /** Takes no more requests, and looks for nothing that is due. */

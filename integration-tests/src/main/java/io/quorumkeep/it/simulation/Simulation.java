@@ -241,11 +241,10 @@ public final class Simulation {
     ScriptClock clock = new ScriptClock(world);
     ScriptCluster cluster = new ScriptCluster(world, clock, faultInjector, corruption, drill);
     AimedRun run = new AimedRun(cluster, workload, holder, random.split());
-    clock.play(
-        () -> {
-          run.setUp();
-          aimed.play(run);
-        });
+    clock.play(() -> {
+      run.setUp();
+      aimed.play(run);
+    });
     journal.heal();
     runUntil(loop.nowNanos() + TIME_TO_REST_NANOS, "the cluster did not come to rest", this::rests);
   }

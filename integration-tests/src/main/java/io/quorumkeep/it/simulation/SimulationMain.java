@@ -151,11 +151,10 @@ public final class SimulationMain {
         while (next <= to && running.size() < threads * SEEDS_AHEAD) {
           long seed = next++;
           running.add(
-              pool.submit(
-                  () ->
-                      bug instanceof DisasterBug planted
-                          ? DisasterSimulation.run(seed, (DisasterAim) aim, planted, trace)
-                          : Simulation.run(seed, (Aim) aim, (SeededBug) bug, trace)));
+              pool.submit(() ->
+                  bug instanceof DisasterBug planted
+                      ? DisasterSimulation.run(seed, (DisasterAim) aim, planted, trace)
+                      : Simulation.run(seed, (Aim) aim, (SeededBug) bug, trace)));
         }
         // In the order of the seeds, whichever was ready first.
         tell(running.remove().get(), bug, started);

@@ -31,12 +31,11 @@ record TargetVersionPicker(InvariantChecker checker, SimRecoveryKeyHolder safe) 
     List<KeyVersionName> found = new ArrayList<>();
     checker
         .keys()
-        .forEach(
-            (name, key) -> {
-              if (key.terms().kind().algorithm().equals(algorithm.name())) {
-                found.add(new KeyVersionName(KeyName.parse(name), key.current()));
-              }
-            });
+        .forEach((name, key) -> {
+          if (key.terms().kind().algorithm().equals(algorithm.name())) {
+            found.add(new KeyVersionName(KeyName.parse(name), key.current()));
+          }
+        });
     return any(random, found);
   }
 

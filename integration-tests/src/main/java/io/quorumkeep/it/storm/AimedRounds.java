@@ -67,14 +67,13 @@ final class AimedRounds {
       tasks.add(arm(aim, subject, isOver));
       hasWaited = true;
     }
-    tasks.add(
-        () -> {
-          try {
-            perform(procedure, member, random);
-          } finally {
-            isOver.set(true);
-          }
-        });
+    tasks.add(() -> {
+      try {
+        perform(procedure, member, random);
+      } finally {
+        isOver.set(true);
+      }
+    });
     nemesis.runAll(tasks);
   }
 

@@ -78,9 +78,8 @@ final class Checker {
                 .min()
                 .orElse(Long.MAX_VALUE);
         callsOfKey.stream()
-            .filter(
-                call ->
-                    call.isRelease() && call.start() > revocation.end() && call.end() < liftedFrom)
+            .filter(call ->
+                call.isRelease() && call.start() > revocation.end() && call.end() < liftedFrom)
             .forEach(call -> report(Check.REVOCATION, call + " came after " + revocation));
       }
     }

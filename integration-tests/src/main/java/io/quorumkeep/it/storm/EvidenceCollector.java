@@ -68,11 +68,10 @@ final class EvidenceCollector {
         .map(Call::key)
         .distinct()
         .forEach(key -> keys.put(key, readKey(key, granted.contains(key))));
-    cluster.retry(
-        client -> {
-          trail.clear();
-          return VerifiedAuditTrail.read(client.admin(), record -> trail.add(Entry.of(record)));
-        });
+    cluster.retry(client -> {
+      trail.clear();
+      return VerifiedAuditTrail.read(client.admin(), record -> trail.add(Entry.of(record)));
+    });
     Set<String> late =
         trail.stream()
             .filter(entry -> entry.sequence() > before)

@@ -80,11 +80,10 @@ final class Nemesis implements AutoCloseable {
       NodeProcess drawn = pick(candidates, random);
       // A member with latent damage is also the next to leave, so two sound replicas remain.
       NodeProcess node = step.fault().destroysReplica() ? damage.target(drawn) : drawn;
-      tasks.add(
-          () -> {
-            Await.pause(step.delay());
-            run(step.fault(), node, new Span(step.duration(), () -> {}), random);
-          });
+      tasks.add(() -> {
+        Await.pause(step.delay());
+        run(step.fault(), node, new Span(step.duration(), () -> {}), random);
+      });
     }
     runAll(tasks);
   }

@@ -166,16 +166,15 @@ public final class StormCommand implements Callable<Integer> {
     Set<Fault> faults = requested.isEmpty() ? Fault.tolerated() : EnumSet.copyOf(requested);
     cluster
         .unavailable()
-        .forEach(
-            (fault, reason) -> {
-              String message = "cannot inject " + fault + ": " + reason;
-              if (requested.contains(fault)) {
-                throw new ParameterException(spec.commandLine(), message);
-              }
-              if (faults.remove(fault)) {
-                report.progress(message);
-              }
-            });
+        .forEach((fault, reason) -> {
+          String message = "cannot inject " + fault + ": " + reason;
+          if (requested.contains(fault)) {
+            throw new ParameterException(spec.commandLine(), message);
+          }
+          if (faults.remove(fault)) {
+            report.progress(message);
+          }
+        });
     return faults;
   }
 

@@ -63,12 +63,11 @@ class ReportSectionsTest {
       actual =
           Stream.concat(operations, VARIANTS.stream())
               .sorted()
-              .map(
-                  operation ->
-                      operation
-                          + ": "
-                          + sectionsOf(
-                              record(operation), topic -> draft(topic, scope, inventory, trail)))
+              .map(operation ->
+                  operation
+                      + ": "
+                      + sectionsOf(
+                          record(operation), topic -> draft(topic, scope, inventory, trail)))
               .toList();
     }
 

@@ -212,12 +212,11 @@ class SignedReportTest {
         .containsExactly("Ada");
     assertThat(objects(json(), "sections").flatMap(section -> objects(section, "tables")))
         .as("no two cells of a row can share a column")
-        .allSatisfy(
-            table ->
-                assertThat(table.getAsJsonArray("columns"))
-                    .map(JsonElement::getAsString)
-                    .doesNotHaveDuplicates()
-                    .doesNotContainAnyElementsOf(header.subList(0, 5)));
+        .allSatisfy(table ->
+            assertThat(table.getAsJsonArray("columns"))
+                .map(JsonElement::getAsString)
+                .doesNotHaveDuplicates()
+                .doesNotContainAnyElementsOf(header.subList(0, 5)));
   }
 
   @Test

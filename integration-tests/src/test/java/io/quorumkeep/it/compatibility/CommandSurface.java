@@ -57,11 +57,10 @@ final class CommandSurface {
     }
     command
         .positionalParameters()
-        .forEach(
-            argument -> {
-              add(name + " [" + argument.index() + "]", argument);
-              addIfRequired(name, argument.paramLabel(), argument);
-            });
+        .forEach(argument -> {
+          add(name + " [" + argument.index() + "]", argument);
+          addIfRequired(name, argument.paramLabel(), argument);
+        });
     command
         .subcommands()
         .forEach((word, each) -> addCommand(name + " " + word, each.getCommandSpec()));

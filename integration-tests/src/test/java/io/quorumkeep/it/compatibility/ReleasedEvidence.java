@@ -35,13 +35,12 @@ record ReleasedEvidence(Path samples) {
     // A witness that answers late is left out of a checkpoint.
     await()
         .atMost(ChaosInvariants.TIMEOUT)
-        .untilAsserted(
-            () -> {
-              String proof = samples.resolve("proof-" + System.nanoTime()).toString();
-              run(connection, "audit", "checkpoint", "--fresh");
-              run(connection, "audit", "prove", "20", "--out", proof);
-              run(List.of(), "audit", "check-proof", proof, trust());
-            });
+        .untilAsserted(() -> {
+          String proof = samples.resolve("proof-" + System.nanoTime()).toString();
+          run(connection, "audit", "checkpoint", "--fresh");
+          run(connection, "audit", "prove", "20", "--out", proof);
+          run(List.of(), "audit", "check-proof", proof, trust());
+        });
   }
 
   private String trust() {

@@ -55,13 +55,12 @@ final class SampleLog {
   void addState(List<SampleReplica.Row> rows) {
     lines.add(
         rows.stream()
-            .map(
-                row ->
-                    row.table().number()
-                        + ":"
-                        + HEX.formatHex(row.key())
-                        + ":"
-                        + HEX.formatHex(row.value()))
+            .map(row ->
+                row.table().number()
+                    + ":"
+                    + HEX.formatHex(row.key())
+                    + ":"
+                    + HEX.formatHex(row.value()))
             .collect(Collectors.joining(" ", "state ", "")));
   }
 
@@ -82,10 +81,9 @@ final class SampleLog {
     assertThat(replica.rows())
         .filteredOn(row -> row.table() == Table.EVENTS)
         .isNotEmpty()
-        .allSatisfy(
-            row ->
-                assertThat(StorageCodec.EVENT.encode(StorageCodec.EVENT.decode(row.value())))
-                    .isEqualTo(row.value()));
+        .allSatisfy(row ->
+            assertThat(StorageCodec.EVENT.encode(StorageCodec.EVENT.decode(row.value())))
+                .isEqualTo(row.value()));
   }
 
   private static SampleReplica.Row row(String text) {

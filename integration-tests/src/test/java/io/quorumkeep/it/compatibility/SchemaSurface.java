@@ -117,31 +117,29 @@ public final class SchemaSurface {
 
   private void add(EnumDescriptor type) {
     type.getValues()
-        .forEach(
-            value ->
-                lines.add(
-                    type.getFullName()
-                        + (isPublic(type.getFile()) ? "." + value.getName() : "")
-                        + " = "
-                        + value.getNumber()
-                        + text(value.getOptions().toBuilder().clearDeprecated())));
+        .forEach(value ->
+            lines.add(
+                type.getFullName()
+                    + (isPublic(type.getFile()) ? "." + value.getName() : "")
+                    + " = "
+                    + value.getNumber()
+                    + text(value.getOptions().toBuilder().clearDeprecated())));
   }
 
   private void add(ServiceDescriptor service) {
     service
         .getMethods()
-        .forEach(
-            method ->
-                lines.add(
-                    method.getFullName()
-                        + "("
-                        + (method.isClientStreaming() ? "stream " : "")
-                        + method.getInputType().getFullName()
-                        + ") returns ("
-                        + (method.isServerStreaming() ? "stream " : "")
-                        + method.getOutputType().getFullName()
-                        + ")"
-                        + text(boundOptions(method))));
+        .forEach(method ->
+            lines.add(
+                method.getFullName()
+                    + "("
+                    + (method.isClientStreaming() ? "stream " : "")
+                    + method.getInputType().getFullName()
+                    + ") returns ("
+                    + (method.isServerStreaming() ? "stream " : "")
+                    + method.getOutputType().getFullName()
+                    + ")"
+                    + text(boundOptions(method))));
   }
 
   /** Neither a caller nor the log depends on what a restore does with a method. */

@@ -31,11 +31,9 @@ final class StoredSchema {
       Routes.SERVICES.stream()
           .flatMap(service -> service.getMethods().stream())
           .map(method -> (Message) method.parseRequest(InputStream.nullInputStream()))
-          .filter(
-              request ->
-                  new MethodSchema(OperationRegistry.methodOf(request.getDescriptorForType()))
-                          .number()
-                      > 0)
+          .filter(request ->
+              new MethodSchema(OperationRegistry.methodOf(request.getDescriptorForType())).number()
+                  > 0)
           .collect(
               Collectors.toUnmodifiableMap(
                   request -> OperationRegistry.methodOf(request.getDescriptorForType()).getName(),
@@ -61,10 +59,9 @@ final class StoredSchema {
     }
     ofRequests.stream()
         .filter(field -> !field.getOptions().getExtension(OptionsProto.secret))
-        .filter(
-            field ->
-                field.getOptions().getExtension(FeatureLevelProto.fieldSince)
-                    >= FIRST_LEVEL_WITH_ALL_FIELDS)
+        .filter(field ->
+            field.getOptions().getExtension(FeatureLevelProto.fieldSince)
+                >= FIRST_LEVEL_WITH_ALL_FIELDS)
         .forEach(field -> names.add(field.getFullName()));
     Stream.of(RowKind.values()).forEach(kind -> names.add(nameOf(kind)));
     return names;
@@ -75,16 +72,15 @@ final class StoredSchema {
     Set<String> names = new HashSet<>(Set.of(message.getDescriptorForType().getFullName()));
     message
         .getAllFields()
-        .forEach(
-            (field, value) -> {
-              names.add(field.getFullName());
-              List<?> items = value instanceof List<?> list ? list : List.of(value);
-              for (Object item : items) {
-                if (item instanceof Message part) {
-                  names.addAll(namesIn(part));
-                }
-              }
-            });
+        .forEach((field, value) -> {
+          names.add(field.getFullName());
+          List<?> items = value instanceof List<?> list ? list : List.of(value);
+          for (Object item : items) {
+            if (item instanceof Message part) {
+              names.addAll(namesIn(part));
+            }
+          }
+        });
     return names;
   }
 

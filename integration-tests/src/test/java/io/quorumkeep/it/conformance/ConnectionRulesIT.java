@@ -127,11 +127,10 @@ class ConnectionRulesIT extends ScriptedNodes {
 
     Files.copy(otherPki().authority(), trusted, StandardCopyOption.REPLACE_EXISTING);
 
-    until(
-        () -> {
-          restart(pki);
-          return Lines.outcome(create(driver).join()).equals("TLS_HANDSHAKE_FAILED");
-        });
+    until(() -> {
+      restart(pki);
+      return Lines.outcome(create(driver).join()).equals("TLS_HANDSHAKE_FAILED");
+    });
   }
 
   @EachLibrary
@@ -141,12 +140,11 @@ class ConnectionRulesIT extends ScriptedNodes {
     nodes.add(FakeNode.start(pki));
     List<MemberContact> members =
         IntStream.range(0, 4)
-            .mapToObj(
-                i ->
-                    MemberContact.newBuilder()
-                        .setNode("node-" + i)
-                        .setClientAddress(nodes.get(i).address())
-                        .build())
+            .mapToObj(i ->
+                MemberContact.newBuilder()
+                    .setNode("node-" + i)
+                    .setClientAddress(nodes.get(i).address())
+                    .build())
             .toList();
     List<GetNodeStatusResponse.Builder> statuses =
         List.of(
@@ -155,11 +153,8 @@ class ConnectionRulesIT extends ScriptedNodes {
             status(2).setClusterId("theirs"),
             status(3).setCallerAddress("127.0.0.2"));
     IntStream.range(0, 4)
-        .forEach(
-            i ->
-                nodes
-                    .get(i)
-                    .answer("GetNodeStatus", statuses.get(i).addAllMembers(members).build()));
+        .forEach(i ->
+            nodes.get(i).answer("GetNodeStatus", statuses.get(i).addAllMembers(members).build()));
     set("NODES", nodes.get(0).address());
     set("DISCOVER_MEMBERS", "false");
     connect(driver);
@@ -198,13 +193,12 @@ class ConnectionRulesIT extends ScriptedNodes {
 
     slow.keySet().stream().map(ScriptedNodes::create).toList().forEach(CompletableFuture::join);
 
-    slow.forEach(
-        (driver, own) ->
-            assertThat(own)
-                .as("%s", driver)
-                .map(FakeNode::connections)
-                .allMatch(count -> count <= 2)
-                .anyMatch(count -> count > 0));
+    slow.forEach((driver, own) ->
+        assertThat(own)
+            .as("%s", driver)
+            .map(FakeNode::connections)
+            .allMatch(count -> count <= 2)
+            .anyMatch(count -> count > 0));
   }
 
   private TestPki otherPki() throws IOException {

@@ -89,10 +89,9 @@ final class Driver implements AutoCloseable {
     } finally {
       replies
           .values()
-          .forEach(
-              reply ->
-                  reply.completeExceptionally(
-                      new AssertionError("the driver of " + library + " has exited")));
+          .forEach(reply ->
+              reply.completeExceptionally(
+                  new AssertionError("the driver of " + library + " has exited")));
     }
   }
 

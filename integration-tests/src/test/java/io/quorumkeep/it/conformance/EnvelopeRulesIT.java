@@ -109,22 +109,20 @@ class EnvelopeRulesIT extends ScriptedNodes {
         .isEqualTo("UNIMPLEMENTED");
 
     assertThat(requests(DecryptRequest.class))
-        .map(
-            each ->
-                each.getName()
-                    + " "
-                    + each.getAssociatedData().toStringUtf8()
-                    + " "
-                    + each.getLease().getSeconds())
+        .map(each ->
+            each.getName()
+                + " "
+                + each.getAssociatedData().toStringUtf8()
+                + " "
+                + each.getLease().getSeconds())
         .containsOnly(CARD + " tenant 3600");
     assertThat(requests(GenerateDataKeyRequest.class))
-        .map(
-            each ->
-                each.getName()
-                    + " "
-                    + each.getAssociatedData().size()
-                    + " "
-                    + each.getLease().getSeconds())
+        .map(each ->
+            each.getName()
+                + " "
+                + each.getAssociatedData().size()
+                + " "
+                + each.getLease().getSeconds())
         .containsOnly(CARD + " 2048 3600");
   }
 
@@ -171,10 +169,8 @@ class EnvelopeRulesIT extends ScriptedNodes {
     until(() -> requests(CheckLeasesRequest.class).size() >= 3 * Library.drivers().size());
     nodes.forEach(
         node -> node.refuse("CheckLeases", Code.UNAVAILABLE.toStatus().asRuntimeException()));
-    nodes.forEach(
-        node ->
-            node.refuse(
-                "Decrypt", FakeErrors.of(Code.PERMISSION_DENIED, "PERMISSION_DENIED", "no")));
+    nodes.forEach(node ->
+        node.refuse("Decrypt", FakeErrors.of(Code.PERMISSION_DENIED, "PERMISSION_DENIED", "no")));
 
     await()
         .during(Duration.ofSeconds(3))
@@ -191,11 +187,10 @@ class EnvelopeRulesIT extends ScriptedNodes {
               : Code.UNAVAILABLE.toStatus().asRuntimeException();
         });
     await()
-        .untilAsserted(
-            () ->
-                assertThat(Library.drivers())
-                    .map(EnvelopeRulesIT::decrypt)
-                    .containsOnly("PERMISSION_DENIED"));
+        .untilAsserted(() ->
+            assertThat(Library.drivers())
+                .map(EnvelopeRulesIT::decrypt)
+                .containsOnly("PERMISSION_DENIED"));
   }
 
   @EachLibrary
@@ -207,15 +202,14 @@ class EnvelopeRulesIT extends ScriptedNodes {
     nodes.forEach(
         node -> node.refuse("Decrypt", FakeErrors.of(Code.NOT_FOUND, "KEY_NOT_FOUND", "lost")));
 
-    nodes.forEach(
-        node ->
-            node.answer(
-                "CheckLeases",
-                CheckLeasesResponse.newBuilder()
-                    .setConfirmed(true)
-                    .addValidAuditSequences(1)
-                    .setRestoredClusterId("second")
-                    .build()));
+    nodes.forEach(node ->
+        node.answer(
+            "CheckLeases",
+            CheckLeasesResponse.newBuilder()
+                .setConfirmed(true)
+                .addValidAuditSequences(1)
+                .setRestoredClusterId("second")
+                .build()));
 
     until(() -> decrypt(driver).equals("KEY_NOT_FOUND"));
   }
@@ -246,10 +240,8 @@ class EnvelopeRulesIT extends ScriptedNodes {
       lease(NumberedKeys.material(7));
       connect(driver);
       assertThat(decrypt(driver)).isEqualTo("ok");
-      nodes.forEach(
-          node ->
-              node.refuse(
-                  "Decrypt", FakeErrors.of(Code.PERMISSION_DENIED, "PERMISSION_DENIED", "no")));
+      nodes.forEach(node ->
+          node.refuse("Decrypt", FakeErrors.of(Code.PERMISSION_DENIED, "PERMISSION_DENIED", "no")));
 
       JsonNode child =
           driver.run(

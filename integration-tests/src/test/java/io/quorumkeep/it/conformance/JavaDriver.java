@@ -161,10 +161,9 @@ final class JavaDriver {
   private void settle() {
     long start = System.nanoTime();
     while (!calls.values().stream()
-        .allMatch(
-            call ->
-                LockSupport.getBlocker(call) instanceof ForkJoinPool.ManagedBlocker blocker
-                    && !blocker.isReleasable())) {
+        .allMatch(call ->
+            LockSupport.getBlocker(call) instanceof ForkJoinPool.ManagedBlocker blocker
+                && !blocker.isReleasable())) {
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Driver.PATIENCE);
       LockSupport.parkNanos(100_000);
     }

@@ -13,12 +13,10 @@ class LeaseRulesIT {
   @TestFactory
   Stream<DynamicTest> scripts() throws IOException {
     return LeaseScript.all().stream()
-        .flatMap(
-            script ->
-                Library.drivers().stream()
-                    .map(
-                        driver ->
-                            DynamicTest.dynamicTest(
-                                driver + " " + script.title(), () -> script.run(driver))));
+        .flatMap(script ->
+            Library.drivers().stream()
+                .map(driver ->
+                    DynamicTest.dynamicTest(
+                        driver + " " + script.title(), () -> script.run(driver))));
   }
 }

@@ -17,9 +17,8 @@ record LeaseScript(String title, List<String> lines) {
             Library.PROJECT.resolve("integration-tests/src/test/resources/conformance/leases.txt"));
     return Stream.of(text.split("\n== "))
         .skip(1)
-        .map(
-            script ->
-                script.lines().filter(each -> !each.isBlank() && !each.startsWith("#")).toList())
+        .map(script ->
+            script.lines().filter(each -> !each.isBlank() && !each.startsWith("#")).toList())
         .map(all -> new LeaseScript(all.get(0), all.subList(1, all.size())))
         .toList();
   }

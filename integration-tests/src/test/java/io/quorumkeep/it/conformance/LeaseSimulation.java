@@ -75,12 +75,11 @@ final class LeaseSimulation {
     int version = Integer.parseInt(options.getOrDefault("version", "1"));
     List<ObjectNode> stored =
         numbers.stream()
-            .map(
-                number ->
-                    line(
-                        "data",
-                        NumberedKeys.envelope(
-                            NumberedKeys.encrypted(NumberedKeys.CARD, version, number))))
+            .map(number ->
+                line(
+                    "data",
+                    NumberedKeys.envelope(
+                        NumberedKeys.encrypted(NumberedKeys.CARD, version, number))))
             .toList();
     return switch (command) {
       case "encrypt" -> call("Encrypt", options, "data", new byte[4]);
@@ -120,12 +119,11 @@ final class LeaseSimulation {
             options.getOrDefault("key", "pay/card"),
             "context",
             options.getOrDefault("context", "").getBytes(UTF_8)));
-    options.forEach(
-        (name, value) -> {
-          if (name.startsWith("max")) {
-            command.put(name, Long.parseLong(value));
-          }
-        });
+    options.forEach((name, value) -> {
+      if (name.startsWith("max")) {
+        command.put(name, Long.parseLong(value));
+      }
+    });
     CompletableFuture<JsonNode> reply = driver.send(command);
     settle();
     if (!reply.isDone()) {

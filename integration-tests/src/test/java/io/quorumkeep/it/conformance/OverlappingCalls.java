@@ -69,11 +69,10 @@ final class OverlappingCalls implements AutoCloseable {
     ObjectNode command = kind.deepCopy().put("keyId", "key-" + UUID.randomUUID());
     return driver
         .send(command)
-        .thenApply(
-            reply ->
-                reply.findValue("error") == null
-                    ? ""
-                    : name + " " + kind + ": " + reply.findValue("error"));
+        .thenApply(reply ->
+            reply.findValue("error") == null
+                ? ""
+                : name + " " + kind + ": " + reply.findValue("error"));
   }
 
   /**

@@ -130,26 +130,25 @@ class RealNodesIT {
         Stream.of(0, 1, 16, 65_537).map(length -> line("data", random(length))).toList();
     List<ObjectNode> stored =
         plaintexts.stream()
-            .map(
-                each ->
-                    line(
-                        "aad",
-                        ROW,
-                        "data",
-                        writer
-                            .run(
-                                "envelopeEncrypt",
-                                "key",
-                                CARD,
-                                "context",
-                                TEXT,
-                                "maxMessages",
-                                2,
-                                "aad",
-                                ROW,
-                                "data",
-                                each.get("data"))
-                            .get("data")))
+            .map(each ->
+                line(
+                    "aad",
+                    ROW,
+                    "data",
+                    writer
+                        .run(
+                            "envelopeEncrypt",
+                            "key",
+                            CARD,
+                            "context",
+                            TEXT,
+                            "maxMessages",
+                            2,
+                            "aad",
+                            ROW,
+                            "data",
+                            each.get("data"))
+                        .get("data")))
             .toList();
 
     for (Driver reader : drivers.values()) {
@@ -220,14 +219,13 @@ class RealNodesIT {
                       reader.run("decrypt", "key", CARD, "data", dataKey.get("data"), "aad", ROW),
                       "data")))
           .isEqualTo(bytes(dataKey, "digest"));
-      proofs.forEach(
-          (op, proof) -> {
-            reader.run(op, "key", proof.get("name"), "proof", proof.get("data"), "data", TEXT);
-            assertThat(
-                    reader.outcome(
-                        op, "key", proof.get("name"), "proof", proof.get("data"), "data", ROW))
-                .isEqualTo("INPUT_REFUSED");
-          });
+      proofs.forEach((op, proof) -> {
+        reader.run(op, "key", proof.get("name"), "proof", proof.get("data"), "data", TEXT);
+        assertThat(
+                reader.outcome(
+                    op, "key", proof.get("name"), "proof", proof.get("data"), "data", ROW))
+            .isEqualTo("INPUT_REFUSED");
+      });
       List<JsonNode> keys =
           list(reader.run("retrieveAll", "keys", List.of("pay/missing", "pay/card/1")), "items");
       assertThat(keys).map(Lines::outcome).containsExactly("KEY_NOT_FOUND", "ok");
@@ -267,13 +265,10 @@ class RealNodesIT {
     ObjectNode decrypt = cacheEverywhere("suspended");
     long start = suspend(decrypt);
 
-    ScriptedNodes.until(
-        () ->
-            drivers.values().stream()
-                .allMatch(
-                    driver ->
-                        driver.run("envelopeCount", "key", decrypt.get("key")).path("count").asInt()
-                            == 0));
+    ScriptedNodes.until(() ->
+        drivers.values().stream()
+            .allMatch(driver ->
+                driver.run("envelopeCount", "key", decrypt.get("key")).path("count").asInt() == 0));
 
     Duration time = Duration.ofNanos(System.nanoTime() - start);
     System.out.println("all caches were empty after " + time.toMillis() + " ms");

@@ -135,12 +135,11 @@ class RetryRulesIT extends ScriptedNodes {
     connect(driver);
     callUntil(driver, () -> !bad.requests(GetNodeStatusRequest.class).isEmpty());
 
-    until(
-        () -> {
-          bad.forgetRequests();
-          createMany(driver, 30);
-          return calls(bad) == 0;
-        });
+    until(() -> {
+      bad.forgetRequests();
+      createMany(driver, 30);
+      return calls(bad) == 0;
+    });
   }
 
   @EachLibrary
@@ -207,10 +206,9 @@ class RetryRulesIT extends ScriptedNodes {
     FakeNode frozen = nodes.get(0).hang("CreateKey").hang("GetNodeStatus");
 
     Library.drivers().stream()
-        .map(
-            driver ->
-                CompletableFuture.runAsync(
-                    () -> createMany(driver, 20), task -> new Thread(task).start()))
+        .map(driver ->
+            CompletableFuture.runAsync(
+                () -> createMany(driver, 20), task -> new Thread(task).start()))
         .toList()
         .forEach(CompletableFuture::join);
 
@@ -284,9 +282,8 @@ class RetryRulesIT extends ScriptedNodes {
             texts.stream().map(each -> line("data", each.getBytes(UTF_8))).toList());
 
     assertThat(list(reply, "items"))
-        .map(
-            item ->
-                item.has("error") ? Lines.outcome(item) : new String(bytes(item, "data"), UTF_8))
+        .map(item ->
+            item.has("error") ? Lines.outcome(item) : new String(bytes(item, "data"), UTF_8))
         .isEqualTo(
             texts.stream().map(each -> each.equals("5") ? "PERMISSION_DENIED" : each).toList());
     assertThat(attempts)
@@ -320,21 +317,18 @@ class RetryRulesIT extends ScriptedNodes {
   @Rule("R9")
   void givenSite_whenCalling_thenItsNodesComeFirstAndARetryLeavesIt(Driver driver) {
     IntStream.range(0, 3)
-        .forEach(
-            i ->
-                nodes
-                    .get(i)
-                    .answer("GetNodeStatus", status(i).setSite(i == 2 ? "far" : "near").build()));
+        .forEach(i ->
+            nodes
+                .get(i)
+                .answer("GetNodeStatus", status(i).setSite(i == 2 ? "far" : "near").build()));
     set("SITE_NAME", "near");
     connect(driver);
 
-    until(
-        () -> {
-          nodes.forEach(FakeNode::forgetRequests);
-          createMany(driver, 30);
-          return calls(nodes.get(2)) == 0
-              && nodes.stream().allMatch(node -> node.connections() > 0);
-        });
+    until(() -> {
+      nodes.forEach(FakeNode::forgetRequests);
+      createMany(driver, 30);
+      return calls(nodes.get(2)) == 0 && nodes.stream().allMatch(node -> node.connections() > 0);
+    });
     createMany(driver, 30);
     callAfter(driver, sealed);
 

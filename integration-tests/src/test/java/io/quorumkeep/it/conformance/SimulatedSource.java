@@ -77,19 +77,18 @@ final class SimulatedSource implements DataKeySource {
   public List<CompletableFuture<Leased>> decrypt(
       String key, byte[] context, Duration lease, List<byte[]> encrypted) {
     return encrypted.stream()
-        .map(
-            each ->
-                request(
-                        "decrypt",
-                        "key",
-                        key,
-                        "context",
-                        context,
-                        "lease",
-                        lease.toMillis(),
-                        "encrypted",
-                        each)
-                    .thenApply(SimulatedSource::leased))
+        .map(each ->
+            request(
+                    "decrypt",
+                    "key",
+                    key,
+                    "context",
+                    context,
+                    "lease",
+                    lease.toMillis(),
+                    "encrypted",
+                    each)
+                .thenApply(SimulatedSource::leased))
         .toList();
   }
 
@@ -109,14 +108,11 @@ final class SimulatedSource implements DataKeySource {
   @Override
   public CompletableFuture<DataKeySource.Check> check(List<Long> sequences, Duration deadline) {
     return request("check", "sequences", sequences, "deadline", deadline.toMillis())
-        .thenApply(
-            response ->
-                new DataKeySource.Check(
-                    DataKeySource.Outcome.valueOf(text(response, "outcome")),
-                    list(response, "valid").stream()
-                        .map(JsonNode::asLong)
-                        .collect(Collectors.toSet()),
-                    text(response, "restoredClusterId")));
+        .thenApply(response ->
+            new DataKeySource.Check(
+                DataKeySource.Outcome.valueOf(text(response, "outcome")),
+                list(response, "valid").stream().map(JsonNode::asLong).collect(Collectors.toSet()),
+                text(response, "restoredClusterId")));
   }
 
   @Override

@@ -61,26 +61,26 @@ final class ConsoleFixture implements AutoCloseable {
         String.format(
             Locale.ROOT,
             """
-        quorumkeep key create pay/card --owner 'Team Payments' --label team=pay --label scope=pci \
-          --description 'Card numbers at rest' --rotate-every 55d --max-operations 1000
-        quorumkeep key create pay/iban --owner 'Team Bank' --label team=bank --protect-for 112d
-        quorumkeep key create pay/receipts --algorithm ed25519 --owner 'Team Payments'
-        quorumkeep key create pay/root --exportable false --deletable false --owner Security
-        quorumkeep key create pay/terminal --label team=pay --pre-active
-        quorumkeep key create pay/legacy --algorithm aes-128 --owner 'Team Bank'
-        quorumkeep key suspend pay/legacy
-        quorumkeep grant create payments --principal spiffe://quorumkeep.test/app/payments \
-          --resource 'pay/*' --permission retrieve-key,encrypt
-        quorumkeep grant create not-iban --deny --principal 'spiffe://quorumkeep.test/app/*' \
-          --resource pay/iban --permission retrieve-key
-        quorumkeep grant create books --principal spiffe://quorumkeep.test/app/books \
-          --resource pay/card --permission retrieve-key-version --network 127.0.0.0/8
-        quorumkeep grant create migration --principal spiffe://quorumkeep.test/job/migration \
-          --resource pay/card --permission retrieve-key --until %s
-        quorumkeep grant create approver --principal spiffe://quorumkeep.test/approver \
-          --resource '*' --permission approve-proposal,create-proposal,list-proposals
-        quorumkeep proposal create destroy-key pay/legacy --id too-early --reason 'Not needed'
-        """,
+            quorumkeep key create pay/card --owner 'Team Payments' --label team=pay --label scope=pci \
+              --description 'Card numbers at rest' --rotate-every 55d --max-operations 1000
+            quorumkeep key create pay/iban --owner 'Team Bank' --label team=bank --protect-for 112d
+            quorumkeep key create pay/receipts --algorithm ed25519 --owner 'Team Payments'
+            quorumkeep key create pay/root --exportable false --deletable false --owner Security
+            quorumkeep key create pay/terminal --label team=pay --pre-active
+            quorumkeep key create pay/legacy --algorithm aes-128 --owner 'Team Bank'
+            quorumkeep key suspend pay/legacy
+            quorumkeep grant create payments --principal spiffe://quorumkeep.test/app/payments \
+              --resource 'pay/*' --permission retrieve-key,encrypt
+            quorumkeep grant create not-iban --deny --principal 'spiffe://quorumkeep.test/app/*' \
+              --resource pay/iban --permission retrieve-key
+            quorumkeep grant create books --principal spiffe://quorumkeep.test/app/books \
+              --resource pay/card --permission retrieve-key-version --network 127.0.0.0/8
+            quorumkeep grant create migration --principal spiffe://quorumkeep.test/job/migration \
+              --resource pay/card --permission retrieve-key --until %s
+            quorumkeep grant create approver --principal spiffe://quorumkeep.test/approver \
+              --resource '*' --permission approve-proposal,create-proposal,list-proposals
+            quorumkeep proposal create destroy-key pay/legacy --id too-early --reason 'Not needed'
+            """,
             day(40)));
     for (int day = 1; day <= DAYS; day++) {
       node.pass(Duration.ofDays(1));

@@ -173,13 +173,13 @@ class ConsoleIT {
         String.format(
             Locale.ROOT,
             """
-        window.honestFetch = fetch;
-        window.fetch = async (...request) => {
-          const answer = await (await honestFetch(...request)).json();
-          if (%s) { %s }
-          return Response.json(answer);
-        };
-        """,
+            window.honestFetch = fetch;
+            window.fetch = async (...request) => {
+              const answer = await (await honestFetch(...request)).json();
+              if (%s) { %s }
+              return Response.json(answer);
+            };
+            """,
             change.contains("checkpoint")
                 ? "answer.checkpoint"
                 : "answer.records?.[6]?.sequence === '7'",

@@ -52,9 +52,8 @@ class KafkaAuditSinkIT extends AuditSinkContract {
 
     Map<String, String> headers = new TreeMap<>();
     last.headers()
-        .forEach(
-            header ->
-                headers.put(header.key(), new String(header.value(), StandardCharsets.UTF_8)));
+        .forEach(header ->
+            headers.put(header.key(), new String(header.value(), StandardCharsets.UTF_8)));
     assertThat(new String(last.key(), StandardCharsets.UTF_8)).isEqualTo("test-cluster/audit/0");
     assertThat(last.timestamp()).isEqualTo(trail.exported(7).get(0).record().timeMs());
     assertThat(headers)

@@ -199,15 +199,14 @@ final class SecuredBroker implements AutoCloseable {
             new JsonWebKeySet(key).toJson(),
             "/token",
             "{\"access_token\":\"" + token.getCompactSerialization() + "\"}")
-        .forEach(
-            (path, body) ->
-                tokens.createContext(
-                    path,
-                    exchange -> {
-                      exchange.sendResponseHeaders(200, 0);
-                      exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
-                      exchange.close();
-                    }));
+        .forEach((path, body) ->
+            tokens.createContext(
+                path,
+                exchange -> {
+                  exchange.sendResponseHeaders(200, 0);
+                  exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+                  exchange.close();
+                }));
     tokens.start();
   }
 

@@ -101,11 +101,10 @@ final class TopicReader {
       NewTopic made = new NewTopic(topic, partitions, (short) 1).configs(configs);
       Awaitility.await()
           .ignoreExceptionsInstanceOf(ExecutionException.class)
-          .until(
-              () -> {
-                admin.createTopics(List.of(made)).all().get();
-                return true;
-              });
+          .until(() -> {
+            admin.createTopics(List.of(made)).all().get();
+            return true;
+          });
     }
   }
 

@@ -104,11 +104,10 @@ class AwsKmsIT {
             .filter(record -> record.getPrincipal().endsWith("/" + namespace))
             .toList();
     assertThat(records)
-        .extracting(
-            record ->
-                SharedCluster.detail(record, "front")
-                    + " "
-                    + SharedCluster.detail(record, "credential"))
+        .extracting(record ->
+            SharedCluster.detail(record, "front")
+                + " "
+                + SharedCluster.detail(record, "credential"))
         .containsOnly("aws credentials/" + namespace);
     return records.stream()
         .map(each -> (each.getOperation() + " " + each.getReason()).strip())
@@ -228,11 +227,10 @@ class AwsKmsIT {
         };
     goesOn.run();
 
-    cluster.whileLeaderIsDead(
-        () -> {
-          goesOn.run();
-          user.write("stop", "");
-        });
+    cluster.whileLeaderIsDead(() -> {
+      goesOn.run();
+      user.write("stop", "");
+    });
 
     int rounds = (int) work.awaitSuccess(TIMEOUT).lines().count();
     assertThat(uses()).containsOnly("ENCRYPT", "DECRYPT").hasSizeGreaterThanOrEqualTo(2 * rounds);

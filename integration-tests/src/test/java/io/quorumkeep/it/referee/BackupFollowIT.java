@@ -82,10 +82,9 @@ class BackupFollowIT {
     ObjectStore child = store.createChild("child");
     List<CompletableFuture<Boolean>> puts =
         IntStream.range(0, 8)
-            .mapToObj(
-                writer ->
-                    CompletableFuture.supplyAsync(
-                        () -> put(child, writer), task -> new Thread(task).start()))
+            .mapToObj(writer ->
+                CompletableFuture.supplyAsync(
+                    () -> put(child, writer), task -> new Thread(task).start()))
             .toList();
     List<Integer> winners =
         IntStream.range(0, puts.size()).filter(writer -> puts.get(writer).join()).boxed().toList();
@@ -137,14 +136,11 @@ class BackupFollowIT {
     GetClusterStatusRequest status = GetClusterStatusRequest.getDefaultInstance();
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(admin.getClusterStatus(status).getOffsite())
-                    .as(archiver.output())
-                    .matches(
-                        offsite ->
-                            offsite.getConfirmedSequence() > 0
-                                && !offsite.getUnconfirmedChanges()));
+        .untilAsserted(() ->
+            assertThat(admin.getClusterStatus(status).getOffsite())
+                .as(archiver.output())
+                .matches(offsite ->
+                    offsite.getConfirmedSequence() > 0 && !offsite.getUnconfirmedChanges()));
   }
 
   private static void erase(QuorumkeepAdmin admin, ShellJob archiver) {
@@ -153,11 +149,10 @@ class BackupFollowIT {
     admin.finalizeDestruction(FinalizeDestructionRequest.getDefaultInstance());
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(admin.listErasures(list).getCertificatesCount())
-                    .as(archiver.output())
-                    .isGreaterThan(before));
+        .untilAsserted(() ->
+            assertThat(admin.listErasures(list).getCertificatesCount())
+                .as(archiver.output())
+                .isGreaterThan(before));
   }
 
   private static void assertOnlySecretIsIn(ArchiveCatalog.Base base, S3Folder folder) {

@@ -161,10 +161,9 @@ class KmsSealIT {
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, TIMEOUT)) {
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(client.admin().listAuditRecords(all).getRecordsList())
-                      .anyMatch(record -> record.getOperation().equals(operation)));
+          .untilAsserted(() ->
+              assertThat(client.admin().listAuditRecords(all).getRecordsList())
+                  .anyMatch(record -> record.getOperation().equals(operation)));
     }
   }
 

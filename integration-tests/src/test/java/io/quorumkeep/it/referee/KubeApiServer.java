@@ -123,11 +123,10 @@ final class KubeApiServer {
         .pollInterval(Duration.ofMillis(500))
         .failFast(() -> assertThat(server.isAlive()).as(server::output).isTrue())
         .ignoreException(CompletionException.class)
-        .untilAsserted(
-            () -> {
-              HttpResponse<String> answer = get(path);
-              assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-            });
+        .untilAsserted(() -> {
+          HttpResponse<String> answer = get(path);
+          assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        });
   }
 
   /** Asks as the administrator. */

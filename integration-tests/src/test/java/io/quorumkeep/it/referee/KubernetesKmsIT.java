@@ -77,11 +77,10 @@ class KubernetesKmsIT {
         .contains(KEY + "/versions/1@")
         .doesNotContain(TEXT, BASE64);
 
-    cluster.whileLeaderIsDead(
-        () -> {
-          cluster.admin().rotateKey(RotateKeyRequest.newBuilder().setName(KEY).build());
-          awaitSecretUnder(KEY + "/versions/2@");
-        });
+    cluster.whileLeaderIsDead(() -> {
+      cluster.admin().rotateKey(RotateKeyRequest.newBuilder().setName(KEY).build());
+      awaitSecretUnder(KEY + "/versions/2@");
+    });
     String second = "secret-" + written;
 
     user.sh("quorumkeep key suspend kubernetes/production --reason drill");
@@ -128,11 +127,10 @@ class KubernetesKmsIT {
     await()
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(
-            () -> {
-              assertThat(api.get("/readyz").statusCode()).isEqualTo(200);
-              assertThat(api.stored("secrets/default/" + writeSecret())).contains(version);
-            });
+        .untilAsserted(() -> {
+          assertThat(api.get("/readyz").statusCode()).isEqualTo(200);
+          assertThat(api.stored("secrets/default/" + writeSecret())).contains(version);
+        });
   }
 
   private String writeSecret() {

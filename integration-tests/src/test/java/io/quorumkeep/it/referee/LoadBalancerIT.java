@@ -125,14 +125,12 @@ class LoadBalancerIT {
     AuditRecord record = last("ENCRYPT");
     assertThat(record.getSource()).startsWith("127.0.0.1:");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(SPANS)
-                    .anySatisfy(
-                        spans ->
-                            assertThat(spans)
-                                .contains(record.getRequestId(), "/Encrypt")
-                                .doesNotContain(KEY)));
+        .untilAsserted(() ->
+            assertThat(SPANS)
+                .anySatisfy(spans ->
+                    assertThat(spans)
+                        .contains(record.getRequestId(), "/Encrypt")
+                        .doesNotContain(KEY)));
   }
 
   @Test
@@ -179,12 +177,11 @@ class LoadBalancerIT {
     user.sh(GRPCURL + "-H 'authorization: Bearer garbage' " + CARD + "$GRPC" + ENCRYPT);
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(node.output())
-                    .content()
-                    .containsOnlyOnce("grpc.refuseBearerTokens")
-                    .doesNotContain("garbage"));
+        .untilAsserted(() ->
+            assertThat(node.output())
+                .content()
+                .containsOnlyOnce("grpc.refuseBearerTokens")
+                .doesNotContain("garbage"));
   }
 
   @Test

@@ -60,10 +60,9 @@ record StoreContract(EmulatedStore store) {
     assertThat(folder.get("id", 2)).containsExactly(1, 2);
     List<CompletableFuture<Boolean>> rivals =
         IntStream.range(0, 4)
-            .mapToObj(
-                i ->
-                    CompletableFuture.supplyAsync(
-                        () -> put(folder, "raced"), task -> new Thread(task).start()))
+            .mapToObj(i ->
+                CompletableFuture.supplyAsync(
+                    () -> put(folder, "raced"), task -> new Thread(task).start()))
             .toList();
     assertThat(rivals).map(CompletableFuture::join).containsOnlyOnce(true);
   }

@@ -132,12 +132,11 @@ final class StoreGateway implements AutoCloseable {
             .header("X-Forwarded-Host", request.getRequestHeaders().getFirst("Host"));
     request
         .getRequestHeaders()
-        .forEach(
-            (name, values) -> {
-              if (isEndToEnd(name)) {
-                values.forEach(value -> next.header(name, value));
-              }
-            });
+        .forEach((name, values) -> {
+          if (isEndToEnd(name)) {
+            values.forEach(value -> next.header(name, value));
+          }
+        });
     return client.sendAsync(next.build(), HttpResponse.BodyHandlers.ofByteArray()).join();
   }
 
@@ -147,12 +146,11 @@ final class StoreGateway implements AutoCloseable {
     response
         .headers()
         .map()
-        .forEach(
-            (name, values) -> {
-              if (isEndToEnd(name) || (isHead && name.equalsIgnoreCase("content-length"))) {
-                request.getResponseHeaders().put(name, values);
-              }
-            });
+        .forEach((name, values) -> {
+          if (isEndToEnd(name) || (isHead && name.equalsIgnoreCase("content-length"))) {
+            request.getResponseHeaders().put(name, values);
+          }
+        });
     byte[] body = response.body();
     request.sendResponseHeaders(response.statusCode(), body.length == 0 ? -1 : body.length);
     request.getResponseBody().write(body);

@@ -156,22 +156,20 @@ class VaultClientsIT {
     ShellJob app = user.start("python app.py");
     awaitMoreRoundTrips(app);
 
-    cluster.whileLeaderIsDead(
-        () -> {
-          awaitMoreRoundTrips(app);
-          user.write("enough", "");
-        });
+    cluster.whileLeaderIsDead(() -> {
+      awaitMoreRoundTrips(app);
+      user.write("enough", "");
+    });
 
     app.awaitSuccess(TIMEOUT);
     assertThat(cluster.records(key))
         .filteredOn(record -> record.getOperation().equals("DECRYPT"))
         .hasSizeGreaterThanOrEqualTo((int) roundTrips(app))
-        .allSatisfy(
-            record -> {
-              assertThat(record.getPrincipal()).isEqualTo(LocalCluster.principal("transit-app"));
-              assertThat(SharedCluster.detail(record, "front")).isEqualTo("vault");
-              assertThat(SharedCluster.detail(record, "credential")).endsWith("transit-app");
-            });
+        .allSatisfy(record -> {
+          assertThat(record.getPrincipal()).isEqualTo(LocalCluster.principal("transit-app"));
+          assertThat(SharedCluster.detail(record, "front")).isEqualTo("vault");
+          assertThat(SharedCluster.detail(record, "credential")).endsWith("transit-app");
+        });
   }
 
   @Test

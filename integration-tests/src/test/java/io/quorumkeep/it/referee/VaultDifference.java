@@ -68,9 +68,8 @@ enum VaultDifference {
                       accepted("authentication failed")
                           .and(ofName("migrated-"))
                           .and(has("associated_data").negate()))
-                  .or(
-                      mismatch ->
-                          mismatch.vault().error().contains("either in all the request blocks")))),
+                  .or(mismatch ->
+                      mismatch.vault().error().contains("either in all the request blocks")))),
   ASSOCIATED_DATA(
       "`rewrap` and `datakey` use `associated_data`.",
       "Vault ignores it, so it cannot rewrap such ciphertexts.",

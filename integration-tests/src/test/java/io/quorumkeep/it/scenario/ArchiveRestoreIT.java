@@ -176,13 +176,12 @@ class ArchiveRestoreIT {
   private void awaitErasures(int count) {
     await()
         .atMost(ChaosInvariants.TIMEOUT)
-        .until(
-            () ->
-                client
-                        .admin()
-                        .listErasures(ListErasuresRequest.getDefaultInstance())
-                        .getCertificatesCount()
-                    == count);
+        .until(() ->
+            client
+                    .admin()
+                    .listErasures(ListErasuresRequest.getDefaultInstance())
+                    .getCertificatesCount()
+                == count);
   }
 
   private void assertKilledRestoreStartsNoNode() throws IOException {

@@ -45,11 +45,10 @@ class AuditFileIT {
           .until(() -> health(node).contains("[!]audit warning: audit records are waiting"));
       await()
           .atMost(ChaosInvariants.TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(node.get("/metrics"))
-                      .isNotNull()
-                      .doesNotContain("quorumkeep_audit_outbox_oldest_seconds 0.0"));
+          .untilAsserted(() ->
+              assertThat(node.get("/metrics"))
+                  .isNotNull()
+                  .doesNotContain("quorumkeep_audit_outbox_oldest_seconds 0.0"));
 
       Files.delete(file);
       awaitLast(file, waiting);

@@ -206,26 +206,24 @@ class BackupIT {
     assertThat(joint).isGreaterThan(1);
     after
         .headMap(joint)
-        .forEach(
-            (sequence, record) -> {
-              AuditRecord known = before.get(sequence);
-              if (known != null) {
-                assertThat(record).isEqualTo(known);
-              }
-            });
+        .forEach((sequence, record) -> {
+          AuditRecord known = before.get(sequence);
+          if (known != null) {
+            assertThat(record).isEqualTo(known);
+          }
+        });
   }
 
   /** Nothing that the lost cluster left can open what the new one creates. */
   private static void awaitSecretOfItsOwn(QuorumkeepClient client) {
     await()
         .atMost(ChaosInvariants.TIMEOUT)
-        .until(
-            () ->
-                client
-                        .admin()
-                        .listErasures(ListErasuresRequest.getDefaultInstance())
-                        .getCertificatesCount()
-                    == 1);
+        .until(() ->
+            client
+                    .admin()
+                    .listErasures(ListErasuresRequest.getDefaultInstance())
+                    .getCertificatesCount()
+                == 1);
   }
 
   private static String materialOf(QuorumkeepClient client, String name) {

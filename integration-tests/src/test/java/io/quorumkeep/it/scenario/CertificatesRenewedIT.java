@@ -154,11 +154,10 @@ class CertificatesRenewedIT {
     for (String plane : List.of("client plane", "peer plane")) {
       await()
           .atMost(ChaosInvariants.TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(Files.readAllLines(node.output()))
-                      .filteredOn(line -> line.contains(plane + ": new connections use"))
-                      .hasSize(count));
+          .untilAsserted(() ->
+              assertThat(Files.readAllLines(node.output()))
+                  .filteredOn(line -> line.contains(plane + ": new connections use"))
+                  .hasSize(count));
     }
   }
 

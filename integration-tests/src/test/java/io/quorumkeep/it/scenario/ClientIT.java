@@ -430,11 +430,10 @@ class ClientIT {
     }
     assertThat(recordsOf("pods/billing"))
         .singleElement()
-        .satisfies(
-            record ->
-                assertThat(record.getDetailsList())
-                    .extracting(detail -> detail.getValue())
-                    .contains("protobuf", "issuers/pods"));
+        .satisfies(record ->
+            assertThat(record.getDetailsList())
+                .extracting(detail -> detail.getValue())
+                .contains("protobuf", "issuers/pods"));
   }
 
   @Test

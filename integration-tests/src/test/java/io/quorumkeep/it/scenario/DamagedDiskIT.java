@@ -333,11 +333,10 @@ class DamagedDiskIT {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(QuorumkeepException.class)
-        .untilAsserted(
-            () -> {
-              client.admin().transferLeadership(request);
-              assertThat(cluster.leader()).isSameAs(node);
-            });
+        .untilAsserted(() -> {
+          client.admin().transferLeadership(request);
+          assertThat(cluster.leader()).isSameAs(node);
+        });
   }
 
   private static String createKey(QuorumkeepClient through) {

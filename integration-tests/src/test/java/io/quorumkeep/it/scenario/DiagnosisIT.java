@@ -99,19 +99,18 @@ class DiagnosisIT {
     try (QuorumkeepClient client = cluster.client(LocalCluster.ADMIN, survivor.clientAddress())) {
       await()
           .atMost(ChaosInvariants.TIMEOUT)
-          .untilAsserted(
-              () -> {
-                GetNodeStatusResponse seen =
-                    client.admin().getNodeStatus(GetNodeStatusRequest.getDefaultInstance());
-                assertThat(seen.getLeader()).isEmpty();
-                assertThat(seen.getProblemsList())
-                    .anyMatch(problem -> problem.startsWith("no leader is known"));
-                assertThat(seen.getMembersList())
-                    .hasSize(3)
-                    .filteredOn(MemberContact::hasLastHeardTime)
-                    .extracting(MemberContact::getNode)
-                    .containsExactly("node-2", "node-3");
-              });
+          .untilAsserted(() -> {
+            GetNodeStatusResponse seen =
+                client.admin().getNodeStatus(GetNodeStatusRequest.getDefaultInstance());
+            assertThat(seen.getLeader()).isEmpty();
+            assertThat(seen.getProblemsList())
+                .anyMatch(problem -> problem.startsWith("no leader is known"));
+            assertThat(seen.getMembersList())
+                .hasSize(3)
+                .filteredOn(MemberContact::hasLastHeardTime)
+                .extracting(MemberContact::getNode)
+                .containsExactly("node-2", "node-3");
+          });
     }
   }
 

@@ -231,11 +231,10 @@ class EnvelopeRevocationIT {
     await()
         .atMost(TIMEOUT)
         .pollInterval(POLL)
-        .until(
-            () -> {
-              envelopes.forEach(each -> each.encrypt(each.decrypt(stored, ROW), ROW));
-              return envelopes.stream().allMatch(each -> each.cachedKeys() == 2);
-            });
+        .until(() -> {
+          envelopes.forEach(each -> each.encrypt(each.decrypt(stored, ROW), ROW));
+          return envelopes.stream().allMatch(each -> each.cachedKeys() == 2);
+        });
     return envelopes;
   }
 
@@ -254,19 +253,17 @@ class EnvelopeRevocationIT {
   /** Encrypts until that fails, and returns when the last success began. */
   private static long lastUse(Envelope envelope) {
     AtomicLong last = new AtomicLong();
-    assertThatThrownBy(
-            () ->
-                await()
-                    .atMost(TIMEOUT)
-                    .pollInterval(POLL)
-                    .pollInSameThread()
-                    .until(
-                        () -> {
-                          long start = System.nanoTime();
-                          envelope.encrypt(CARD, ROW);
-                          last.set(start);
-                          return false;
-                        }))
+    assertThatThrownBy(() ->
+            await()
+                .atMost(TIMEOUT)
+                .pollInterval(POLL)
+                .pollInSameThread()
+                .until(() -> {
+                  long start = System.nanoTime();
+                  envelope.encrypt(CARD, ROW);
+                  last.set(start);
+                  return false;
+                }))
         .isInstanceOf(QuorumkeepException.DeadlineExceeded.class);
     return last.get();
   }

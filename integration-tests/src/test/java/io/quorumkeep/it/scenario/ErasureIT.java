@@ -280,11 +280,10 @@ class ErasureIT {
     byte[] copy = admin.getImage(export).getContent().toByteArray();
     try (OpenedEscrowCopy image = recoveryKey.open(copy)) {
       Key back =
-          image.mapPayload(
-              payload ->
-                  admin
-                      .recoverKeyVersion(recovery.setPayload(ByteString.copyFrom(payload)).build())
-                      .getKey());
+          image.mapPayload(payload ->
+              admin
+                  .recoverKeyVersion(recovery.setPayload(ByteString.copyFrom(payload)).build())
+                  .getKey());
       assertThat(back.getState()).isEqualTo(KeyState.KEY_STATE_DEACTIVATED);
     }
     return copy;

@@ -116,14 +116,13 @@ public final class FaultyCluster implements AutoCloseable {
   public void lead(NodeProcess node) {
     await()
         .ignoreExceptionsInstanceOf(QuorumkeepException.class)
-        .until(
-            () -> {
-              admin
-                  .admin()
-                  .transferLeadership(
-                      TransferLeadershipRequest.newBuilder().setNode(node.name()).build());
-              return cluster.leader().equals(node);
-            });
+        .until(() -> {
+          admin
+              .admin()
+              .transferLeadership(
+                  TransferLeadershipRequest.newBuilder().setNode(node.name()).build());
+          return cluster.leader().equals(node);
+        });
   }
 
   /** Closing the result ends the fault. */
@@ -164,9 +163,8 @@ public final class FaultyCluster implements AutoCloseable {
     Files.writeString(node.config().resolveSibling("token"), "token");
     restart(node, config.replace("passphraseFile: ../passphrase", kms));
     await()
-        .until(
-            () ->
-                node.readiness().contains("[-]unsealed") && !node.readiness().contains("[-]open"));
+        .until(() ->
+            node.readiness().contains("[-]unsealed") && !node.readiness().contains("[-]open"));
     return () -> {
       assertRefuses(node, "SEALED");
       restart(node, config);

@@ -125,14 +125,13 @@ class FollowerLeftBehindIT {
       await()
           .atMost(ChaosInvariants.TIMEOUT.multipliedBy(2))
           .pollInterval(Duration.ofMillis(1))
-          .until(
-              () -> {
-                TestCluster.atOnce(
-                    Collections.nCopies(LARGE_KEYS_AT_ONCE, admin),
-                    FollowerLeftBehindIT::createLargeKey);
-                return cluster.nodes().stream()
-                    .allMatch(node -> node == follower || logFiles(node).getMin() > open);
-              });
+          .until(() -> {
+            TestCluster.atOnce(
+                Collections.nCopies(LARGE_KEYS_AT_ONCE, admin),
+                FollowerLeftBehindIT::createLargeKey);
+            return cluster.nodes().stream()
+                .allMatch(node -> node == follower || logFiles(node).getMin() > open);
+          });
     }
   }
 

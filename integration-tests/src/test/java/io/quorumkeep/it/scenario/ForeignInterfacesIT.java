@@ -166,10 +166,9 @@ class ForeignInterfacesIT {
                     sealed, kms.getAead(CARD), EMPTY, RegistryConfiguration.get())
                 .equalsKeyset(keyset))
         .isTrue();
-    assertThatThrownBy(
-            () ->
-                TinkProtoKeysetFormat.parseEncryptedKeyset(
-                    sealed, other, EMPTY, RegistryConfiguration.get()))
+    assertThatThrownBy(() ->
+            TinkProtoKeysetFormat.parseEncryptedKeyset(
+                sealed, other, EMPTY, RegistryConfiguration.get()))
         .isInstanceOf(GeneralSecurityException.class);
   }
 

@@ -219,7 +219,8 @@ class HostBundlesTest {
         echo '#!/bin/sh' | tee bin/sleep bin/chgrp >bin/systemctl
         echo '[ $1 = show ] && echo running || echo systemctl $1' >>bin/systemctl
         chmod +x bin/*
-        "$0"\s""";
+        "$0"\s\
+        """;
     Path installer = Path.of(System.getProperty("basedir", "."), "../deploy/debian/install-bundle");
     Process process =
         new ProcessBuilder(

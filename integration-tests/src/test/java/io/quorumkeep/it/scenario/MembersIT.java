@@ -94,34 +94,32 @@ class MembersIT {
     for (String check : CHECKS) {
       await(check)
           .atMost(ChaosInvariants.TIMEOUT)
-          .untilAsserted(
-              () -> {
-                List<NodeProcess> avoided =
-                    failing.contains(check) ? List.of(cluster.leader()) : List.of();
-                assertThat(members)
-                    .filteredOn(node -> node.get("/" + check) == null)
-                    .isEqualTo(avoided);
-                assertThat(members)
-                    .filteredOn(node -> !passesOverGrpc(cluster, node, check))
-                    .isEqualTo(avoided);
-              });
+          .untilAsserted(() -> {
+            List<NodeProcess> avoided =
+                failing.contains(check) ? List.of(cluster.leader()) : List.of();
+            assertThat(members)
+                .filteredOn(node -> node.get("/" + check) == null)
+                .isEqualTo(avoided);
+            assertThat(members)
+                .filteredOn(node -> !passesOverGrpc(cluster, node, check))
+                .isEqualTo(avoided);
+          });
     }
   }
 
   private static void awaitBatchesAvoidTheLeader(LocalCluster cluster, QuorumkeepClient client) {
     await()
         .atMost(ChaosInvariants.TIMEOUT)
-        .untilAsserted(
-            () -> {
-              NodeProcess leader = cluster.leader();
-              double before = batchesServedBy(leader);
-              for (int i = 0; i < BATCHES; i++) {
-                assertThat(client.retrieveAll(List.of(KEY, KEY)))
-                    .hasOnlyElementsOfType(RetrievalResult.Released.class);
-              }
-              assertThat(batchesServedBy(leader)).isEqualTo(before);
-              assertThat(cluster.nodes()).anyMatch(node -> batchesServedBy(node) > 0);
-            });
+        .untilAsserted(() -> {
+          NodeProcess leader = cluster.leader();
+          double before = batchesServedBy(leader);
+          for (int i = 0; i < BATCHES; i++) {
+            assertThat(client.retrieveAll(List.of(KEY, KEY)))
+                .hasOnlyElementsOfType(RetrievalResult.Released.class);
+          }
+          assertThat(batchesServedBy(leader)).isEqualTo(before);
+          assertThat(cluster.nodes()).anyMatch(node -> batchesServedBy(node) > 0);
+        });
   }
 
   private static double batchesServedBy(NodeProcess node) {

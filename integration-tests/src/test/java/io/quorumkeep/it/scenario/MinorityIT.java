@@ -69,12 +69,11 @@ class MinorityIT {
         // A leader on 0.4 miscounts the voters until all have entered.
         await()
             .atMost(TIMEOUT)
-            .until(
-                () ->
-                    ChaosInvariants.verifiedTrail(client.withDeadline(TIMEOUT)).values().stream()
-                            .filter(each -> each.getOperation().equals("ENTER_CLUSTER"))
-                            .count()
-                        >= 3);
+            .until(() ->
+                ChaosInvariants.verifiedTrail(client.withDeadline(TIMEOUT)).values().stream()
+                        .filter(each -> each.getOperation().equals("ENTER_CLUSTER"))
+                        .count()
+                    >= 3);
       }
       absent.kill();
       cluster.add();
@@ -92,10 +91,9 @@ class MinorityIT {
         Partition split =
             cluster
                 .network()
-                .block(
-                    flow ->
-                        minority.contains(flow.from()) != minority.contains(flow.to())
-                            && hasAppend.test(absent));
+                .block(flow ->
+                    minority.contains(flow.from()) != minority.contains(flow.to())
+                        && hasAppend.test(absent));
         try (split) {
           absent.start();
           await("the append").atMost(TIMEOUT).until(() -> hasAppend.test(absent));
@@ -125,12 +123,11 @@ class MinorityIT {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(QuorumkeepException.class)
-        .until(
-            () -> {
-              admin.transferLeadership(
-                  TransferLeadershipRequest.newBuilder().setNode(node.name()).build());
-              return cluster.leader().equals(node);
-            });
+        .until(() -> {
+          admin.transferLeadership(
+              TransferLeadershipRequest.newBuilder().setNode(node.name()).build());
+          return cluster.leader().equals(node);
+        });
   }
 
   /**
@@ -145,11 +142,10 @@ class MinorityIT {
     await("a purge")
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              client.retrieve(KEY).close();
-              return RaftFiles.snapshotIndex(node) > before && logFiles(node).getMin() > present;
-            });
+        .until(() -> {
+          client.retrieve(KEY).close();
+          return RaftFiles.snapshotIndex(node) > before && logFiles(node).getMin() > present;
+        });
     long snapshot = RaftFiles.snapshotIndex(node);
     fill(client.admin(), 10);
     return snapshot;
@@ -174,11 +170,10 @@ class MinorityIT {
     await()
         .during(Duration.ofSeconds(10))
         .atMost(Duration.ofSeconds(30))
-        .untilAsserted(
-            () -> {
-              assertThat(RaftFiles.lastTerm(minority)).isLessThanOrEqualTo(term);
-              assertThat(minority)
-                  .allSatisfy(node -> assertThat(node.readiness()).contains("no leader is known"));
-            });
+        .untilAsserted(() -> {
+          assertThat(RaftFiles.lastTerm(minority)).isLessThanOrEqualTo(term);
+          assertThat(minority)
+              .allSatisfy(node -> assertThat(node.readiness()).contains("no leader is known"));
+        });
   }
 }

@@ -82,14 +82,12 @@ final class MixedCalls implements AutoCloseable {
     reported = calls.size() + more;
     await().atMost(ProxiedCluster.TIMEOUT).until(() -> calls.size() >= reported);
     return IntStream.range(from, reported)
-        .mapToObj(
-            each ->
-                calls
-                    .get(each)
-                    .handle(
-                        (done, failure) ->
-                            failure == null ? "" : "call " + each + ": " + failure.getCause())
-                    .join())
+        .mapToObj(each ->
+            calls
+                .get(each)
+                .handle((done, failure) ->
+                    failure == null ? "" : "call " + each + ": " + failure.getCause())
+                .join())
         .filter(failure -> !failure.isEmpty())
         .toList();
   }

@@ -340,11 +340,10 @@ class OrdinaryDaysIT {
     try {
       await()
           .atMost(ChaosInvariants.TIMEOUT)
-          .until(
-              () ->
-                  status().getOffsite().getCopiesList().stream()
-                      .filter(copy -> copy.getName().equals("archives/" + name))
-                      .anyMatch(copy -> copy.getConfirmedSequence() >= Math.max(1, last)));
+          .until(() ->
+              status().getOffsite().getCopiesList().stream()
+                  .filter(copy -> copy.getName().equals("archives/" + name))
+                  .anyMatch(copy -> copy.getConfirmedSequence() >= Math.max(1, last)));
     } finally {
       backup.close();
     }

@@ -63,10 +63,9 @@ class ProductionPageIT {
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofSeconds(3))
-          .untilAsserted(
-              () ->
-                  assertThat(hosts.run("quorumkeep cluster check").output())
-                      .containsPattern("witnesses +GAP"));
+          .untilAsserted(() ->
+              assertThat(hosts.run("quorumkeep cluster check").output())
+                  .containsPattern("witnesses +GAP"));
       assertThat(hosts.doctor("node-2").output()).containsPattern("BROKEN +witness ");
     }
   }
@@ -81,11 +80,10 @@ class ProductionPageIT {
     await()
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(3))
-        .untilAsserted(
-            () ->
-                assertThat(hosts.run("quorumkeep cluster status").output())
-                    .containsPattern("node-4 .*ready")
-                    .doesNotContain("not ready"));
+        .untilAsserted(() ->
+            assertThat(hosts.run("quorumkeep cluster status").output())
+                .containsPattern("node-4 .*ready")
+                .doesNotContain("not ready"));
   }
 
   /** Returns what the last command printed. */

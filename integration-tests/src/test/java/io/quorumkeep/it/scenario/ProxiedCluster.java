@@ -171,15 +171,14 @@ final class ProxiedCluster implements AutoCloseable {
         .atMost(TIMEOUT)
         .pollInterval(REST)
         .ignoreExceptionsInstanceOf(QuorumkeepException.class)
-        .untilAsserted(
-            () -> {
-              assertThat(running())
-                  .allSatisfy(node -> assertThat(isSound(node)).as(node::readiness).isTrue());
-              assertThat(status())
-                  .allMatch(Member::getVoter)
-                  .extracting(Member::getNode)
-                  .hasSameElementsAs(names);
-            });
+        .untilAsserted(() -> {
+          assertThat(running())
+              .allSatisfy(node -> assertThat(isSound(node)).as(node::readiness).isTrue());
+          assertThat(status())
+              .allMatch(Member::getVoter)
+              .extracting(Member::getNode)
+              .hasSameElementsAs(names);
+        });
     await("removed nodes have shut down")
         .atMost(TIMEOUT)
         .until(() -> nodes().stream().filter(NodeProcess::isAlive).allMatch(members::contains));

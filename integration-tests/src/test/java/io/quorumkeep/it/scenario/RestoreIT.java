@@ -223,11 +223,9 @@ class RestoreIT {
 
     await()
         .atMost(ChaosInvariants.TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        attemptAs(ADMIN, "key create pay/card --if-missing --timeout 3s").printed())
-                    .contains("CLUSTER_NOT_FORMED"));
+        .untilAsserted(() ->
+            assertThat(attemptAs(ADMIN, "key create pay/card --if-missing --timeout 3s").printed())
+                .contains("CLUSTER_NOT_FORMED"));
   }
 
   /** Holds for the old cluster at its end, and for the restored one. */

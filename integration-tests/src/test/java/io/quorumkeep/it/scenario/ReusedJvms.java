@@ -74,14 +74,13 @@ public final class ReusedJvms implements NodeLauncher {
     List<String> settings = new ArrayList<>();
     server
         .environment()
-        .forEach(
-            (name, value) -> {
-              if (isSetting(name)) {
-                settings.add(name + "=" + value);
-              } else {
-                environment.put(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (isSetting(name)) {
+            settings.add(name + "=" + value);
+          } else {
+            environment.put(name, value);
+          }
+        });
     // The libraries that inject faults read their orders from the working directory.
     Kind kind = new Kind(command, environment, shares ? target.toFile() : server.directory());
     String config = words.get(words.indexOf("--config") + 1);

@@ -57,10 +57,8 @@ class RevocationRaceIT {
       long acknowledged = System.nanoTime();
       await()
           .atMost(ChaosInvariants.TIMEOUT)
-          .until(
-              () ->
-                  traffic.refusals().stream().filter(r -> r.startNanos() > acknowledged).count()
-                      > 60);
+          .until(() ->
+              traffic.refusals().stream().filter(r -> r.startNanos() > acknowledged).count() > 60);
       assertThat(traffic.releases())
           .as("releases that began after the acknowledgement")
           .noneMatch(release -> release.startNanos() > acknowledged);

@@ -114,26 +114,24 @@ final class RollingUpgrade {
       await()
           .atMost(ChaosInvariants.TIMEOUT)
           .ignoreExceptionsInstanceOf(QuorumkeepException.class)
-          .until(
-              () -> {
-                if (!cluster.leader().equals(node)) {
-                  admin.transferLeadership(
-                      TransferLeadershipRequest.newBuilder().setNode(node.name()).build());
-                }
-                return cluster.leader().equals(node);
-              });
+          .until(() -> {
+            if (!cluster.leader().equals(node)) {
+              admin.transferLeadership(
+                  TransferLeadershipRequest.newBuilder().setNode(node.name()).build());
+            }
+            return cluster.leader().equals(node);
+          });
     }
 
     /** All three members vote, and support the level of this build. */
     private void awaitSupport() {
       await()
           .atMost(ChaosInvariants.TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(status().getMembersList())
-                      .hasSize(3)
-                      .allMatch(Member::getVoter)
-                      .allMatch(member -> member.getSupportedFeatureLevel() == LEVEL));
+          .untilAsserted(() ->
+              assertThat(status().getMembersList())
+                  .hasSize(3)
+                  .allMatch(Member::getVoter)
+                  .allMatch(member -> member.getSupportedFeatureLevel() == LEVEL));
     }
 
     private void raise() {

@@ -88,22 +88,20 @@ class SeedNodesIT {
     try (QuorumkeepClient admin = cluster.client(LocalCluster.ADMIN, ChaosInvariants.TIMEOUT)) {
       await()
           .atMost(ChaosInvariants.TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(status(admin).getMembersList())
-                      .extracting(Member::getPeerAddress)
-                      .isEqualTo(addresses));
+          .untilAsserted(() ->
+              assertThat(status(admin).getMembersList())
+                  .extracting(Member::getPeerAddress)
+                  .isEqualTo(addresses));
     }
   }
 
   private static void listAll(NodeProcess node, List<NodeProcess> all) throws IOException {
     String members =
         all.stream()
-            .map(
-                each ->
-                    ("{node: " + each.name())
-                        + (", peerAddress: '" + peerAddress(each) + "'")
-                        + (", clientAddress: '" + each.clientAddress() + "'}"))
+            .map(each ->
+                ("{node: " + each.name())
+                    + (", peerAddress: '" + peerAddress(each) + "'")
+                    + (", clientAddress: '" + each.clientAddress() + "'}"))
             .collect(Collectors.joining(", ", "members: [", "]\n"));
     String before = Files.readString(node.config());
     Files.writeString(node.config(), before.replaceFirst("members:\n(  - .*\n)+", members));

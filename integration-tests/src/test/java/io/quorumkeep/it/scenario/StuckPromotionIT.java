@@ -45,9 +45,8 @@ class StuckPromotionIT {
       Partition noCandidate =
           cluster
               .network()
-              .block(
-                  flow ->
-                      flow.isRequest() && flow.from().equals(promoted) && hasEntry.test(promoted));
+              .block(flow ->
+                  flow.isRequest() && flow.from().equals(promoted) && hasEntry.test(promoted));
       try (noCandidate) {
         interruptPromotion(cluster, hasEntry);
         awaitStuck(cluster);
@@ -66,10 +65,9 @@ class StuckPromotionIT {
     long term = RaftFiles.lastTerm(cluster.nodes());
     await("the cluster is stuck")
         .atMost(ProxiedCluster.TIMEOUT)
-        .until(
-            () ->
-                RaftFiles.lastTerm(cluster.nodes()) >= term + FAILED_TERMS
-                    && cluster.nodes().stream().noneMatch(NodeProcess::isReady));
+        .until(() ->
+            RaftFiles.lastTerm(cluster.nodes()) >= term + FAILED_TERMS
+                && cluster.nodes().stream().noneMatch(NodeProcess::isReady));
   }
 
   /** All nodes get the joint configuration, but the leader hears none of them confirm it. */

@@ -82,15 +82,13 @@ class TrustIT {
           "RETIRED|retired");
 
       assertThatThrownBy(() -> app.retrieve(CARD)).hasMessageContaining("revoked");
-      eventually(
-          () ->
-              assertThatThrownBy(
-                      () -> app.admin().getNodeStatus(GetNodeStatusRequest.getDefaultInstance()))
-                  .hasMessageContaining("revoked"));
-      eventually(
-          () ->
-              assertThatThrownBy(() -> envelope.decrypt(sealed, new byte[0]))
-                  .hasMessageContaining("revoked"));
+      eventually(() ->
+          assertThatThrownBy(
+                  () -> app.admin().getNodeStatus(GetNodeStatusRequest.getDefaultInstance()))
+              .hasMessageContaining("revoked"));
+      eventually(() ->
+          assertThatThrownBy(() -> envelope.decrypt(sealed, new byte[0]))
+              .hasMessageContaining("revoked"));
 
       awaitOutput(cluster, "cluster check", "dual-control +GAP");
       Files.delete(cluster.clientCertificate("app"));
@@ -118,10 +116,8 @@ class TrustIT {
     NodeProcess first = cluster.node("node-1");
     restart(first, "first");
     for (int holder : List.of(1, 2, 3)) {
-      eventually(
-          () ->
-              assertThatCode(() -> enterFirstShare(cluster, first, holder))
-                  .doesNotThrowAnyException());
+      eventually(() ->
+          assertThatCode(() -> enterFirstShare(cluster, first, holder)).doesNotThrowAnyException());
     }
     cluster.awaitReady();
   }
@@ -147,11 +143,10 @@ class TrustIT {
 
     restart(stale, "first");
 
-    eventually(
-        () ->
-            assertThat(stale.readiness())
-                .contains("retired unseal key", "unsealed failed")
-                .doesNotContain("open failed"));
+    eventually(() ->
+        assertThat(stale.readiness())
+            .contains("retired unseal key", "unsealed failed")
+            .doesNotContain("open failed"));
     awaitOutput(cluster, "cluster check", "(?s)members:node-3 +GAP.*retired, but still on node-3");
     assertThatThrownBy(() -> enterFirstShare(cluster, stale, 1)).hasMessageContaining("is retired");
     restart(stale, "second");
@@ -186,10 +181,9 @@ class TrustIT {
   }
 
   private static void awaitOutput(LocalCluster cluster, String command, String pattern) {
-    eventually(
-        () ->
-            assertThat(CommandRun.ofClient(cluster, command.split(" ", -1)).output())
-                .containsPattern(pattern));
+    eventually(() ->
+        assertThat(CommandRun.ofClient(cluster, command.split(" ", -1)).output())
+            .containsPattern(pattern));
   }
 
   private static void eventually(ThrowingRunnable assertion) {

@@ -40,11 +40,10 @@ record VerifiedTopic(KafkaBroker broker, String name) {
     AuditChainVerifier verifier = new AuditChainVerifier();
     JsonAuditRecords records = new JsonAuditRecords();
     new AuditTopic(name, Map.of("bootstrap.servers", broker.bootstrapServers()))
-        .read(
-            value -> {
-              assertThat(verifier.accept(records.read(value))).isEmpty();
-              return true;
-            });
+        .read(value -> {
+          assertThat(verifier.accept(records.read(value))).isEmpty();
+          return true;
+        });
     return verifier.summary();
   }
 

@@ -186,10 +186,9 @@ public final class ApiGateway {
     if (request instanceof GetNodeStatusRequest) {
       Network source = Network.ofSource(caller.origin().source());
       return api.answer(caller, request)
-          .thenApply(
-              status ->
-                  ((GetNodeStatusResponse) status)
-                      .toBuilder().setCallerAddress(source == null ? "" : source.text()).build());
+          .thenApply(status ->
+              ((GetNodeStatusResponse) status)
+                  .toBuilder().setCallerAddress(source == null ? "" : source.text()).build());
     }
     if (!cryptoDispatcher.takes(request)) {
       return api.answer(caller, request);

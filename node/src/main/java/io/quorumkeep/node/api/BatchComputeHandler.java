@@ -49,15 +49,14 @@ final class BatchComputeHandler {
     }
     return cryptoDispatcher
         .answer(caller.origin(), asked, caller.timeout())
-        .thenApply(
-            answers -> {
-              ComputeResponse.Builder response = ComputeResponse.newBuilder();
-              for (int i = 0; i < answers.size(); i++) {
-                response.addResults(
-                    result(operations.get(i).getNumber(), answers.get(i), asked.get(i).id()));
-              }
-              return response.build();
-            });
+        .thenApply(answers -> {
+          ComputeResponse.Builder response = ComputeResponse.newBuilder();
+          for (int i = 0; i < answers.size(); i++) {
+            response.addResults(
+                result(operations.get(i).getNumber(), answers.get(i), asked.get(i).id()));
+          }
+          return response.build();
+        });
   }
 
   private static FieldDescriptor operationOf(ComputeItem item) {

@@ -31,11 +31,10 @@ record BatchCreateHandler(OperationDispatcher api) {
                     .map(item -> alone.apply(item).handle(BatchCreateHandler::resultOf))
                     .toList());
     return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            done ->
-                BatchCreateKeysResponse.newBuilder()
-                    .addAllResults(results.stream().map(CompletableFuture::join).toList())
-                    .build());
+        .thenApply(done ->
+            BatchCreateKeysResponse.newBuilder()
+                .addAllResults(results.stream().map(CompletableFuture::join).toList())
+                .build());
   }
 
   private static CreateKeyResult resultOf(CreateKeyResponse created, @Nullable Throwable failure) {

@@ -238,13 +238,12 @@ public final class CryptoDispatcher {
       long deadline = submitter.deadline(submitter.nanos(), timeout);
       send(new Sending(origin, deadline, bytes > LARGE_BYTES, 1), all, timeout);
     }
-    return done.whenComplete(
-        (answers, failure) -> {
-          all.forEach(Computing::wipe);
-          if (held != null) {
-            held.release();
-          }
-        });
+    return done.whenComplete((answers, failure) -> {
+      all.forEach(Computing::wipe);
+      if (held != null) {
+        held.release();
+      }
+    });
   }
 
   private Computing<?> computing(Origin origin, IdentifiedRequest asked, Duration timeout) {
@@ -320,16 +319,15 @@ public final class CryptoDispatcher {
   private void compute(List<Computing<?>> sent, List<KeyUseResult> results, Sending sending) {
     List<Computing<?>> again = new ArrayList<>(0);
     boolean isLate = submitter.nanos() - sending.deadline() >= 0;
-    keys.lend(
-        loan -> {
-          for (Computing<?> each : sent) {
-            if (!isLate && sending.attempt() < MAX_ATTEMPTS && each.wasNotJudged(results)) {
-              again.add(each);
-            } else {
-              each.compute(results, isLate, loan);
-            }
-          }
-        });
+    keys.lend(loan -> {
+      for (Computing<?> each : sent) {
+        if (!isLate && sending.attempt() < MAX_ATTEMPTS && each.wasNotJudged(results)) {
+          again.add(each);
+        } else {
+          each.compute(results, isLate, loan);
+        }
+      }
+    });
     if (!again.isEmpty()) {
       long left = Math.max(1, sending.deadline() - submitter.nanos());
       send(sending.next(), again, Duration.ofNanos(left));
@@ -485,19 +483,17 @@ public final class CryptoDispatcher {
       var unused =
           submitter
               .submit(submission, failed)
-              .thenAccept(
-                  outcome -> {
-                    throw InvalidInputDiagnosis.of(
-                        Objects.requireNonNull(outcome.rejection()),
-                        request,
-                        failed.name(),
-                        bySecretKey);
-                  })
-              .exceptionally(
-                  why -> {
-                    answer.completeExceptionally(why);
-                    return null;
-                  });
+              .thenAccept(outcome -> {
+                throw InvalidInputDiagnosis.of(
+                    Objects.requireNonNull(outcome.rejection()),
+                    request,
+                    failed.name(),
+                    bySecretKey);
+              })
+              .exceptionally(why -> {
+                answer.completeExceptionally(why);
+                return null;
+              });
     }
   }
 }

@@ -77,11 +77,10 @@ final class DeferredAuditRecorder {
     }
     return submitter
         .submit(request, InternalCommands.BARRIER)
-        .thenCompose(
-            caughtUp ->
-                isKnown.getAsBoolean()
-                    ? submitter.submit(request, body)
-                    : CompletableFuture.completedFuture(caughtUp));
+        .thenCompose(caughtUp ->
+            isKnown.getAsBoolean()
+                ? submitter.submit(request, body)
+                : CompletableFuture.completedFuture(caughtUp));
   }
 
   private void attempt(
@@ -92,23 +91,22 @@ final class DeferredAuditRecorder {
       int attempts) {
     var unused =
         record(request, body, isKnown)
-            .whenComplete(
-                (outcome, failure) -> {
-                  if (failure == null) {
-                    held.release();
-                    return;
-                  }
-                  if (attempts == 1) {
-                    held.release();
-                    LOG.error(
-                        "operation {} of {} could not be recorded",
-                        body.operation(),
-                        request.origin().principal(),
-                        failure);
-                    return;
-                  }
-                  CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS, worker)
-                      .execute(() -> attempt(request, body, isKnown, held, attempts - 1));
-                });
+            .whenComplete((outcome, failure) -> {
+              if (failure == null) {
+                held.release();
+                return;
+              }
+              if (attempts == 1) {
+                held.release();
+                LOG.error(
+                    "operation {} of {} could not be recorded",
+                    body.operation(),
+                    request.origin().principal(),
+                    failure);
+                return;
+              }
+              CompletableFuture.delayedExecutor(PAUSE_SECONDS, TimeUnit.SECONDS, worker)
+                  .execute(() -> attempt(request, body, isKnown, held, attempts - 1));
+            });
   }
 }

@@ -65,15 +65,14 @@ public final class KeyHandleProvider {
   void lend(Consumer<Loan> borrower) {
     Loan loan = new Loan();
     var unused =
-        materials.use(
-            () -> {
-              try {
-                borrower.accept(loan);
-                return loan;
-              } finally {
-                loan.bySequence.values().forEach(KeyHandle::close);
-              }
-            });
+        materials.use(() -> {
+          try {
+            borrower.accept(loan);
+            return loan;
+          } finally {
+            loan.bySequence.values().forEach(KeyHandle::close);
+          }
+        });
   }
 
   int featureLevel() {

@@ -50,19 +50,17 @@ record OffsiteResponder(OffsiteWaiters waiters) {
     Duration timeout = Collections.min(List.of(OffsiteState.TIMEOUT, remaining.dividedBy(2)));
     return waiters
         .await(outcome.sequence(), timeout)
-        .thenCompose(
-            confirmed -> {
-              requireUsable(request, outcome);
-              OffsiteConfirmation status =
-                  confirmed
-                      ? OffsiteConfirmation.OFFSITE_CONFIRMATION_CONFIRMED
-                      : OffsiteConfirmation.OFFSITE_CONFIRMATION_PENDING;
-              return route
-                  .answer(request, outcome)
-                  .thenApply(
-                      response ->
-                          with(withUsableVersions(response), field, status.getValueDescriptor()));
-            });
+        .thenCompose(confirmed -> {
+          requireUsable(request, outcome);
+          OffsiteConfirmation status =
+              confirmed
+                  ? OffsiteConfirmation.OFFSITE_CONFIRMATION_CONFIRMED
+                  : OffsiteConfirmation.OFFSITE_CONFIRMATION_PENDING;
+          return route
+              .answer(request, outcome)
+              .thenApply(response ->
+                  with(withUsableVersions(response), field, status.getValueDescriptor()));
+        });
   }
 
   private void requireUsable(Message request, CommandOutcome outcome) {

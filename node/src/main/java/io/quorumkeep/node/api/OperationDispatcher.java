@@ -173,32 +173,27 @@ public final class OperationDispatcher {
       }
       answer =
           submit(asking)
-              .thenCompose(
-                  outcome -> {
-                    Rejection rejection = outcome.rejection();
-                    if (rejection != null) {
-                      throw RequestRejectedException.of(rejection);
-                    }
-                    isAccepted.set(true);
-                    long remaining = Math.max(0, asking.deadline() - submitter.nanos());
-                    CompletableFuture<A> response =
-                        offsite.answer(
-                            route, asking.request(), outcome, Duration.ofNanos(remaining));
-                    return outcome.visibility() != null || route.operation().answersFromStore()
-                        ? response.thenCompose(this::whenConfirmed)
-                        : response;
-                  });
+              .thenCompose(outcome -> {
+                Rejection rejection = outcome.rejection();
+                if (rejection != null) {
+                  throw RequestRejectedException.of(rejection);
+                }
+                isAccepted.set(true);
+                long remaining = Math.max(0, asking.deadline() - submitter.nanos());
+                CompletableFuture<A> response =
+                    offsite.answer(route, asking.request(), outcome, Duration.ofNanos(remaining));
+                return outcome.visibility() != null || route.operation().answersFromStore()
+                    ? response.thenCompose(this::whenConfirmed)
+                    : response;
+              });
     } catch (RuntimeException e) {
       answer = CompletableFuture.failedFuture(e);
     }
     return answer
         .exceptionallyCompose(failure -> explainSeal(route, caller, request, failure))
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    isAccepted.get() && route.schema().isRemembered()
-                        ? afterEffect(failure)
-                        : failure))
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedFuture(
+                isAccepted.get() && route.schema().isRemembered() ? afterEffect(failure) : failure))
         .whenComplete((done, failure) -> route.schema().wipe(request));
   }
 
@@ -229,9 +224,8 @@ public final class OperationDispatcher {
         .record(
             new RequestSubmitter.Request(caller.origin(), caller.id(), 0, caller.timeout()),
             refusal)
-        .thenCompose(
-            recorded ->
-                CompletableFuture.failedFuture(RequestRejectedException.of(UseChecks.SEALED)));
+        .thenCompose(recorded ->
+            CompletableFuture.failedFuture(RequestRejectedException.of(UseChecks.SEALED)));
   }
 
   /**
@@ -265,13 +259,12 @@ public final class OperationDispatcher {
   /** Asks the log whether the login of a caller still holds. */
   private CompletableFuture<Void> confirm(Caller caller) {
     return barrier(caller.origin(), caller.id(), caller.timeout())
-        .thenAccept(
-            outcome -> {
-              Rejection rejection = outcome.rejection();
-              if (rejection != null) {
-                throw RequestRejectedException.of(rejection);
-              }
-            });
+        .thenAccept(outcome -> {
+          Rejection rejection = outcome.rejection();
+          if (rejection != null) {
+            throw RequestRejectedException.of(rejection);
+          }
+        });
   }
 
   private CompletableFuture<CommandOutcome> barrier(Origin origin, RequestId id, Duration timeout) {
@@ -295,34 +288,29 @@ public final class OperationDispatcher {
     }
     return local
         .answerHere(request, route.dependencies())
-        .thenApply(
-            done -> {
-              Q record = done.record();
-              if (record == null) {
-                held.release();
-                return done.answer();
-              }
-              Q logged = route.schema().logged(record);
-              lateRecords.add(
-                  new RequestSubmitter.Request(
-                      caller.origin(),
-                      caller.id(),
-                      CanonicalMessages.hashOf(logged),
-                      caller.timeout()),
-                  new CommandBody.Request(
-                      route.schema().number(), CanonicalMessages.bytesOf(logged), Settled.NOTHING),
-                  () -> route.schema().since() <= featureLevel.getAsInt(),
-                  held);
-              return done.answer();
-            })
-        .whenComplete(
-            (done, failure) -> {
-              route.schema().wipe(request);
-              if (failure != null) {
-                held.release();
-                logRefusal(route, caller);
-              }
-            });
+        .thenApply(done -> {
+          Q record = done.record();
+          if (record == null) {
+            held.release();
+            return done.answer();
+          }
+          Q logged = route.schema().logged(record);
+          lateRecords.add(
+              new RequestSubmitter.Request(
+                  caller.origin(), caller.id(), CanonicalMessages.hashOf(logged), caller.timeout()),
+              new CommandBody.Request(
+                  route.schema().number(), CanonicalMessages.bytesOf(logged), Settled.NOTHING),
+              () -> route.schema().since() <= featureLevel.getAsInt(),
+              held);
+          return done.answer();
+        })
+        .whenComplete((done, failure) -> {
+          route.schema().wipe(request);
+          if (failure != null) {
+            held.release();
+            logRefusal(route, caller);
+          }
+        });
   }
 
   private static void logRefusal(Route<?, ?, ?> route, Caller caller) {
@@ -349,14 +337,13 @@ public final class OperationDispatcher {
    */
   CompletableFuture<Void> confirmLevel(int level, Duration timeout) {
     return barrier(LEVEL_CHECK, new RequestId(0, 0), timeout)
-        .handle(
-            (outcome, failure) -> {
-              if (failure != null || featureLevel() != level) {
-                // Whatever became of the barrier, the caller's request had no effect.
-                throw new RequestFailedException(RequestFailure.NO_LEADER);
-              }
-              return null;
-            });
+        .handle((outcome, failure) -> {
+          if (failure != null || featureLevel() != level) {
+            // Whatever became of the barrier, the caller's request had no effect.
+            throw new RequestFailedException(RequestFailure.NO_LEADER);
+          }
+          return null;
+        });
   }
 
   /** Sends a request through the log, and returns what became of it there. For tests and tools. */
@@ -411,11 +398,10 @@ public final class OperationDispatcher {
     // This node may not have applied a new grant yet.
     RequestSubmitter.Request request = asking.submission();
     return barrier(request.origin(), request.id(), request.timeout())
-        .thenCompose(
-            passed ->
-                isGranted(asking, standIn)
-                    ? submit(asking, null, MAX_ATTEMPTS)
-                    : propose(asking, standIn, MAX_ATTEMPTS));
+        .thenCompose(passed ->
+            isGranted(asking, standIn)
+                ? submit(asking, null, MAX_ATTEMPTS)
+                : propose(asking, standIn, MAX_ATTEMPTS));
   }
 
   private <Q extends Message, A extends Message> boolean isGranted(
@@ -490,29 +476,26 @@ public final class OperationDispatcher {
                 asking.route().schema().number(),
                 CanonicalMessages.bytesOf(asking.logged()),
                 settled))
-        .thenCompose(
-            outcome -> {
-              Rejection rejection = outcome.rejection();
-              RejectionReason reason = rejection == null ? null : rejection.reason();
-              if (reason == RejectionReason.VERSION_TAKEN
-                  || reason == RejectionReason.EPOCH_STALE) {
-                return submit(asking, reason, attempts - 1);
-              }
-              return reason == RejectionReason.ARCHIVE_IMAGE_REQUIRED
-                  ? missing
-                      .make(
-                          asking.submission(), change, asking.route().schema().permissions().get(0))
-                      .thenComposeAsync(
-                          made -> {
-                            // Only this command makes its escrow copy when it is settled.
-                            if (change instanceof ParsedRequest.ChangeKey of
-                                && of.command() instanceof KeyCommand.Archive) {
-                              dropIfLate(asking);
-                            }
-                            return submit(asking, reason, attempts - 1);
-                          },
-                          worker)
-                  : CompletableFuture.completedFuture(outcome);
-            });
+        .thenCompose(outcome -> {
+          Rejection rejection = outcome.rejection();
+          RejectionReason reason = rejection == null ? null : rejection.reason();
+          if (reason == RejectionReason.VERSION_TAKEN || reason == RejectionReason.EPOCH_STALE) {
+            return submit(asking, reason, attempts - 1);
+          }
+          return reason == RejectionReason.ARCHIVE_IMAGE_REQUIRED
+              ? missing
+                  .make(asking.submission(), change, asking.route().schema().permissions().get(0))
+                  .thenComposeAsync(
+                      made -> {
+                        // Only this command makes its escrow copy when it is settled.
+                        if (change instanceof ParsedRequest.ChangeKey of
+                            && of.command() instanceof KeyCommand.Archive) {
+                          dropIfLate(asking);
+                        }
+                        return submit(asking, reason, attempts - 1);
+                      },
+                      worker)
+              : CompletableFuture.completedFuture(outcome);
+        });
   }
 }

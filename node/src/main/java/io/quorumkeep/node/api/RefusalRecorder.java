@@ -41,13 +41,12 @@ final class RefusalRecorder {
         .submit(
             new RequestSubmitter.Request(request.origin(), request.id(), 0, request.timeout()),
             refusal)
-        .handle(
-            (outcome, failure) -> {
-              if (failure != null) {
-                LOG.debug(
-                    "a refusal of {} could not be recorded", request.origin().principal(), failure);
-              }
-              return null;
-            });
+        .handle((outcome, failure) -> {
+          if (failure != null) {
+            LOG.debug(
+                "a refusal of {} could not be recorded", request.origin().principal(), failure);
+          }
+          return null;
+        });
   }
 }

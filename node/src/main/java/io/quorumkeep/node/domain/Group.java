@@ -39,9 +39,8 @@ public record Group(String issuer, String name) {
   /** A lone surrogate would turn into another character in the log. */
   private static boolean isPrintable(String text) {
     return text.codePoints()
-        .noneMatch(
-            c ->
-                Character.isISOControl(c)
-                    || (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE));
+        .noneMatch(c ->
+            Character.isISOControl(c)
+                || (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE));
   }
 }

@@ -38,10 +38,9 @@ class RoundRobinExecutorTest {
     CompletableFuture<Boolean> released = new CompletableFuture<>();
     try {
       List<CompletableFuture<Boolean>> slow =
-          Stream.generate(
-                  () ->
-                      CompletableFuture.supplyAsync(
-                          released::join, executor.of(new Principal("spiffe://t/a"))))
+          Stream.generate(() ->
+                  CompletableFuture.supplyAsync(
+                      released::join, executor.of(new Principal("spiffe://t/a"))))
               .limit(3)
               .toList();
       await().until(() -> ((ThreadPoolExecutor) pool).getCompletedTaskCount() == 2);

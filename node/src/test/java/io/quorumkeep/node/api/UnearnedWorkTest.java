@@ -114,11 +114,10 @@ class UnearnedWorkTest {
         Origin origin = new Origin(SingleNode.ADMIN, "127.0.0.1:1", "json", "", login);
         Message share = UnsealRequest.newBuilder().setShare(ByteString.copyFromUtf8("x")).build();
 
-        assertThatThrownBy(
-                () ->
-                    node.api()
-                        .answer(new OperationDispatcher.Caller(origin, nextId(), TIMEOUT), share)
-                        .join())
+        assertThatThrownBy(() ->
+                node.api()
+                    .answer(new OperationDispatcher.Caller(origin, nextId(), TIMEOUT), share)
+                    .join())
             .cause()
             .isInstanceOfSatisfying(
                 RequestRejectedException.class,

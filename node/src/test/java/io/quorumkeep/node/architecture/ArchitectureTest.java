@@ -116,15 +116,13 @@ class ArchitectureTest {
   @Test
   void givenProtocolAdapters_whenChecked_thenNoFurtherOneReadsTheClock() {
     assertThat(NODE_CLASSES)
-        .filteredOn(
-            type ->
-                type.getPackageName()
-                    .matches(".*\\.transport\\.(kmip\\.operations|http\\.(aws|vault))"))
+        .filteredOn(type ->
+            type.getPackageName()
+                .matches(".*\\.transport\\.(kmip\\.operations|http\\.(aws|vault))"))
         .flatMap(JavaClass::getMethodCallsFromSelf)
-        .filteredOn(
-            call ->
-                call.getName().matches("now|currentTimeMillis")
-                    && !call.getTargetOwner().getSimpleName().equals("ManagedObject"))
+        .filteredOn(call ->
+            call.getName().matches("now|currentTimeMillis")
+                && !call.getTargetOwner().getSimpleName().equals("ManagedObject"))
         .map(call -> call.getOriginOwner().getSimpleName())
         .containsOnly("AwsAdapter", "KmipExchange", "VaultAuthEndpoints", "VaultSysEndpoints");
   }

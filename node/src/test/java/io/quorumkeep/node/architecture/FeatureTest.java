@@ -102,11 +102,10 @@ class FeatureTest {
     List<String> broken =
         FILES.stream()
             .filter(file -> name(file).matches("(node|client|proto)/(.*/)?src/main/.*\\.java"))
-            .flatMap(
-                file ->
-                    lines(file).stream()
-                        .filter(FeatureTest::hasBareLevel)
-                        .map(line -> name(file) + ": " + line.strip()))
+            .flatMap(file ->
+                lines(file).stream()
+                    .filter(FeatureTest::hasBareLevel)
+                    .map(line -> name(file) + ": " + line.strip()))
             .toList();
 
     assertThat(broken).as("add a constant to Feature, and ask its isEnabledAt").isEmpty();

@@ -112,11 +112,9 @@ record Layers(String root) {
   /** One rule for each layer, found broken by the class Part of that layer among the violators. */
   List<ArchitectureRule> rules() {
     List<ArchitectureRule> rules = new ArrayList<>();
-    MAY_USE.forEach(
-        (layer, used) ->
-            rules.add(
-                ArchitectureRule.of(
-                    layer + " uses only " + used, rule(layer, used), layer + ".Part")));
+    MAY_USE.forEach((layer, used) ->
+        rules.add(
+            ArchitectureRule.of(layer + " uses only " + used, rule(layer, used), layer + ".Part")));
     return rules;
   }
 

@@ -69,12 +69,11 @@ final class SourceRules {
   }
 
   private static void findCopies(List<String> broken, String file, String text) {
-    SHARED.forEach(
-        (owner, boilerplate) -> {
-          if (!file.startsWith("proto/common/") || !file.endsWith("/" + owner + ".java")) {
-            find(broken, boilerplate, text, file + " copies shared code: use " + owner);
-          }
-        });
+    SHARED.forEach((owner, boilerplate) -> {
+      if (!file.startsWith("proto/common/") || !file.endsWith("/" + owner + ".java")) {
+        find(broken, boilerplate, text, file + " copies shared code: use " + owner);
+      }
+    });
   }
 
   /**

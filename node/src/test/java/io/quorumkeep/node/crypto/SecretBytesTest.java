@@ -35,11 +35,10 @@ class SecretBytesTest {
     try (OffHeapSecret secret = OffHeapSecret.take(SecretBytes.takeOwnership(bytes))) {
       byte[][] lent = new byte[1][];
       byte[] copy =
-          secret.lend(
-              borrowed -> {
-                lent[0] = borrowed;
-                return borrowed.clone();
-              });
+          secret.lend(borrowed -> {
+            lent[0] = borrowed;
+            return borrowed.clone();
+          });
 
       assertThat(copy).containsExactly(1, 2, 3);
       assertThat(lent[0]).containsOnly(0);

@@ -51,14 +51,13 @@ public final class EndMarkers {
     if (record > marked && write.isReady()) {
       write.pause(PAUSE);
       write.start(
-          write.inBackground(
-              () -> {
-                archive
-                    .store()
-                    .createChild(FOLDER)
-                    .putIfAbsent(BinaryFormat.padded(record), new byte[0]);
-                return record;
-              }));
+          write.inBackground(() -> {
+            archive
+                .store()
+                .createChild(FOLDER)
+                .putIfAbsent(BinaryFormat.padded(record), new byte[0]);
+            return record;
+          }));
     }
     long newest = marked;
     if (newest > pruned && prune.isReady()) {

@@ -44,14 +44,13 @@ public interface ObjectStoreProvider {
       return new DirectoryFolder(paths.apply(name));
     }
     return find(name)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "a backup location is "
-                        + FORMS
-                        + ", and other URLs are not supported. For"
-                        + " a local directory with such a name,"
-                        + " begin it with ./"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "a backup location is "
+                    + FORMS
+                    + ", and other URLs are not supported. For"
+                    + " a local directory with such a name,"
+                    + " begin it with ./"));
   }
 
   /** The store at a URL, or empty if this provider does not know its scheme. */

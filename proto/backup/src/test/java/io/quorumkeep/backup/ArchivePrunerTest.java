@@ -128,19 +128,18 @@ class ArchivePrunerTest {
     folder.putSecret(file + "-finished", SECRET, () -> {});
 
     Throwable refusal =
-        catchThrowable(
-            () ->
-                folder.putSecret(
-                    file,
-                    SECRET,
-                    () -> {
-                      if (pruner.oldestEpoch() == 2) {
-                        throw new BackupArchive.SupersededException();
-                      }
-                      prune(newest);
-                      // Another late writer may do this. In a bucket, nobody has to.
-                      Files.createDirectories(Path.of(folder.toString()));
-                    }));
+        catchThrowable(() ->
+            folder.putSecret(
+                file,
+                SECRET,
+                () -> {
+                  if (pruner.oldestEpoch() == 2) {
+                    throw new BackupArchive.SupersededException();
+                  }
+                  prune(newest);
+                  // Another late writer may do this. In a bucket, nobody has to.
+                  Files.createDirectories(Path.of(folder.toString()));
+                }));
 
     assertThat(pruner.oldestEpoch()).isEqualTo(2);
     assertThat(secrets()).isEmpty();

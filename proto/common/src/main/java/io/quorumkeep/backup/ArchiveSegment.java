@@ -35,18 +35,17 @@ public record ArchiveSegment(
   }
 
   private byte[] body() {
-    return BinaryFormat.encode(
-        out -> {
-          out.writeInt(MAGIC);
-          out.writeLong(number);
-          out.writeUTF(previous);
-          catalog.writeTo(out);
-          out.writeUTF(successor);
-          out.writeBoolean(chunk != null);
-          if (chunk != null) {
-            chunk.encode().writeTo(out);
-          }
-        });
+    return BinaryFormat.encode(out -> {
+      out.writeInt(MAGIC);
+      out.writeLong(number);
+      out.writeUTF(previous);
+      catalog.writeTo(out);
+      out.writeUTF(successor);
+      out.writeBoolean(chunk != null);
+      if (chunk != null) {
+        chunk.encode().writeTo(out);
+      }
+    });
   }
 
   byte[] encode() {

@@ -56,14 +56,14 @@ public record BackupDescription(
     return String.format(
         Locale.ROOT,
         """
-    quorumkeep-backup 1
-    cluster %s %s
-    time %s
-    position %d %d
-    audit %d %s
-    level %d
-    epochs %s
-    """,
+        quorumkeep-backup 1
+        cluster %s %s
+        time %s
+        position %d %d
+        audit %d %s
+        level %d
+        epochs %s
+        """,
         clusterId,
         cluster,
         takenAt,

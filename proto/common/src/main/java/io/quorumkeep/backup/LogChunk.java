@@ -25,14 +25,13 @@ public record LogChunk(Header header, ByteString ciphertext) {
    */
   public record Header(String clusterId, int epoch, long afterIndex, ArchivePosition end) {
     public byte[] encode() {
-      return BinaryFormat.encode(
-          out -> {
-            out.writeInt(MAGIC);
-            out.writeUTF(clusterId);
-            out.writeInt(epoch);
-            out.writeLong(afterIndex);
-            end.writeTo(out);
-          });
+      return BinaryFormat.encode(out -> {
+        out.writeInt(MAGIC);
+        out.writeUTF(clusterId);
+        out.writeInt(epoch);
+        out.writeLong(afterIndex);
+        end.writeTo(out);
+      });
     }
   }
 
@@ -56,16 +55,15 @@ public record LogChunk(Header header, ByteString ciphertext) {
 
   /** The plaintext of a chunk. */
   public static byte[] encodeEntries(List<Entry> entries) {
-    return BinaryFormat.encode(
-        out -> {
-          out.writeInt(entries.size());
-          for (Entry entry : entries) {
-            out.writeLong(entry.term());
-            out.writeLong(entry.index());
-            out.writeInt(entry.data().size());
-            entry.data().writeTo(out);
-          }
-        });
+    return BinaryFormat.encode(out -> {
+      out.writeInt(entries.size());
+      for (Entry entry : entries) {
+        out.writeLong(entry.term());
+        out.writeLong(entry.index());
+        out.writeInt(entry.data().size());
+        entry.data().writeTo(out);
+      }
+    });
   }
 
   /** Reads a plaintext that was authenticated. */

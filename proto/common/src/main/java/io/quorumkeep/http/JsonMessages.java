@@ -55,14 +55,13 @@ public final class JsonMessages {
     try {
       reader.merge(request, JsonValue.parse(body));
       Set<String> seen = new HashSet<>();
-      query.forEach(
-          (name, texts) -> {
-            // A field has two spellings, as in pageSize and page_size.
-            if (!seen.add(name.replace("_", "").toLowerCase(Locale.ROOT))) {
-              throw JsonValue.of(name, "").refusal("may be given only once");
-            }
-            reader.set(request, name, values(name, texts));
-          });
+      query.forEach((name, texts) -> {
+        // A field has two spellings, as in pageSize and page_size.
+        if (!seen.add(name.replace("_", "").toLowerCase(Locale.ROOT))) {
+          throw JsonValue.of(name, "").refusal("may be given only once");
+        }
+        reader.set(request, name, values(name, texts));
+      });
       match.fields().forEach((name, text) -> reader.setFromPath(request, name, text));
       return request.build();
     } catch (HttpRefusal e) {

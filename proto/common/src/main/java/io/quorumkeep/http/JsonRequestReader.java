@@ -28,25 +28,24 @@ final class JsonRequestReader {
   /** Sets the fields that a JSON object names. */
   void merge(Message.Builder message, JsonValue object) {
     Map<String, JsonValue> fields = ReturnedAnswers.inputs(message.getDescriptorForType(), object);
-    fields.forEach(
-        (name, value) -> {
-          FieldDescriptor field = field(message.getDescriptorForType(), name, value);
-          if (!name.equals(field.getName()) && fields.containsKey(field.getName())) {
-            throw wrong(field, value);
-          }
-          if (!value.isPresent()) {
-            return;
-          }
-          if (field.isMapField()) {
-            putAll(message, field, value);
-          } else if (!field.isRepeated()) {
-            put(message, field, value);
-          } else if (value.kind() == JsonValue.Kind.LIST) {
-            value.list().forEach(item -> put(message, field, item));
-          } else {
-            throw wrong(field, value);
-          }
-        });
+    fields.forEach((name, value) -> {
+      FieldDescriptor field = field(message.getDescriptorForType(), name, value);
+      if (!name.equals(field.getName()) && fields.containsKey(field.getName())) {
+        throw wrong(field, value);
+      }
+      if (!value.isPresent()) {
+        return;
+      }
+      if (field.isMapField()) {
+        putAll(message, field, value);
+      } else if (!field.isRepeated()) {
+        put(message, field, value);
+      } else if (value.kind() == JsonValue.Kind.LIST) {
+        value.list().forEach(item -> put(message, field, item));
+      } else {
+        throw wrong(field, value);
+      }
+    });
   }
 
   /**
@@ -124,16 +123,15 @@ final class JsonRequestReader {
     }
     Descriptor pair = field.getMessageType();
     map.fields()
-        .forEach(
-            (key, value) -> {
-              if (!StandardCharsets.UTF_8.newEncoder().canEncode(key)) {
-                throw map.refusal("must have names that are valid UTF-8");
-              }
-              Message.Builder entry = message.newBuilderForField(field);
-              put(entry, pair.findFieldByName("value"), value);
-              entry.setField(pair.findFieldByName("key"), key);
-              message.addRepeatedField(field, entry.build());
-            });
+        .forEach((key, value) -> {
+          if (!StandardCharsets.UTF_8.newEncoder().canEncode(key)) {
+            throw map.refusal("must have names that are valid UTF-8");
+          }
+          Message.Builder entry = message.newBuilderForField(field);
+          put(entry, pair.findFieldByName("value"), value);
+          entry.setField(pair.findFieldByName("key"), key);
+          message.addRepeatedField(field, entry.build());
+        });
   }
 
   /** Null if the value does not fit the field. */

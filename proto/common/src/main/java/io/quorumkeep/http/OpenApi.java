@@ -130,11 +130,10 @@ public final class OpenApi {
     out.object(
         text,
         item ->
-            verbs.forEach(
-                path ->
-                    item.object(
-                        path.route().verb().toLowerCase(Locale.ROOT),
-                        operation -> operation(operation, path))));
+            verbs.forEach(path ->
+                item.object(
+                    path.route().verb().toLowerCase(Locale.ROOT),
+                    operation -> operation(operation, path))));
   }
 
   private void operation(JsonOutput out, OpenApiPath path) {

@@ -42,13 +42,12 @@ final class PathTemplate {
 
   private static String group(String segments) {
     return Stream.of(segments.split("/", -1))
-        .map(
-            segment ->
-                switch (segment) {
-                  case "*" -> SEGMENT;
-                  case "**" -> ID_AND_PAIRS;
-                  default -> Pattern.quote(segment);
-                })
+        .map(segment ->
+            switch (segment) {
+              case "*" -> SEGMENT;
+              case "**" -> ID_AND_PAIRS;
+              default -> Pattern.quote(segment);
+            })
         .collect(Collectors.joining("/", "(", ")"));
   }
 

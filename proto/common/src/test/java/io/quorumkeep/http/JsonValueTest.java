@@ -23,16 +23,15 @@ class JsonValueTest {
 
     JsonValue read =
         JsonValue.parse(
-            JsonOutput.object(
-                out ->
-                    out.text(text.substring(0, 12), text)
-                        .utf8("secret", text.getBytes(UTF_8))
-                        .number("number", Long.MIN_VALUE)
-                        .nothing("nothing")
-                        .texts("map", Map.of("a", ":"))
-                        .texts("texts", List.of("[", ""))
-                        .list("list", List.of(true, false), (item, on) -> item.flag("on", on))
-                        .object("inner", inner -> inner.base64("bytes", bytes))));
+            JsonOutput.object(out ->
+                out.text(text.substring(0, 12), text)
+                    .utf8("secret", text.getBytes(UTF_8))
+                    .number("number", Long.MIN_VALUE)
+                    .nothing("nothing")
+                    .texts("map", Map.of("a", ":"))
+                    .texts("texts", List.of("[", ""))
+                    .list("list", List.of(true, false), (item, on) -> item.flag("on", on))
+                    .object("inner", inner -> inner.base64("bytes", bytes))));
 
     assertThat(read.get(text.substring(0, 12)).text()).isEqualTo(text);
     assertThat(read.get("secret").utf8()).isEqualTo(text.getBytes(UTF_8));

@@ -120,11 +120,10 @@ class TlsRenewalTest {
     pki.caller();
 
     for (int i = 0; i < 3; i++) {
-      renewal.look(
-          identity -> {
-            used.add(identity);
-            throw new IllegalArgumentException("not for me");
-          });
+      renewal.look(identity -> {
+        used.add(identity);
+        throw new IllegalArgumentException("not for me");
+      });
     }
 
     assertThat(used).hasSize(1);

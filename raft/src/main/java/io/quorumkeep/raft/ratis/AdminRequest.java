@@ -23,14 +23,13 @@ interface AdminRequest {
     } catch (IOException e) {
       reply = CompletableFuture.failedFuture(e);
     }
-    return reply.handle(
-        (answer, failure) -> {
-          Throwable cause = failure == null ? answer.getException() : failure;
-          if (cause != null) {
-            throw new CompletionException(
-                new AppendException(AppendException.Outcome.UNKNOWN, "the request failed", cause));
-          }
-          return null;
-        });
+    return reply.handle((answer, failure) -> {
+      Throwable cause = failure == null ? answer.getException() : failure;
+      if (cause != null) {
+        throw new CompletionException(
+            new AppendException(AppendException.Outcome.UNKNOWN, "the request failed", cause));
+      }
+      return null;
+    });
   }
 }

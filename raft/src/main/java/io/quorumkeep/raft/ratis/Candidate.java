@@ -99,21 +99,20 @@ final class Candidate implements AutoCloseable {
   /** The leader hands over. The term rises at once, or its next heartbeat would end the attempt. */
   StartLeaderElectionReplyProto onTransfer(StartLeaderElectionRequestProto request)
       throws IOException {
-    return state.atomically(
-        () -> {
-          if (!candidacy().mayCampaign()) {
-            return StartLeaderElectionReplyProto.newBuilder()
-                .setServerReply(VoteMessages.replyHeader(request.getServerRequest(), false))
-                .build();
-          }
-          StartLeaderElectionReplyProto reply =
-              ((RaftServerProtocol) division).startLeaderElection(request);
-          if (reply.getServerReply().getSuccess()) {
-            transferredTerm = state.beginTerm();
-            LockSupport.unpark(thread);
-          }
-          return reply;
-        });
+    return state.atomically(() -> {
+      if (!candidacy().mayCampaign()) {
+        return StartLeaderElectionReplyProto.newBuilder()
+            .setServerReply(VoteMessages.replyHeader(request.getServerRequest(), false))
+            .build();
+      }
+      StartLeaderElectionReplyProto reply =
+          ((RaftServerProtocol) division).startLeaderElection(request);
+      if (reply.getServerReply().getSuccess()) {
+        transferredTerm = state.beginTerm();
+        LockSupport.unpark(thread);
+      }
+      return reply;
+    });
   }
 
   private void run() {

@@ -59,19 +59,18 @@ final class ConfigurationDiscovery implements Runnable {
     if (now == null || !request.getClusterId().equals(cluster) || !answering.add(caller)) {
       return CompletableFuture.completedFuture(ByteString.EMPTY);
     }
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            return now.configurations()
-                .find(TermIndex.valueOf(request.getSnapshotTerm(), request.getSnapshotIndex()))
-                .map(entry -> ByteString.copyFrom(entry.toByteArray()))
-                .orElse(ByteString.EMPTY);
-          } catch (IOException e) {
-            throw new UncheckedIOException("cannot look up a configuration for " + caller, e);
-          } finally {
-            answering.remove(caller);
-          }
-        });
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        return now.configurations()
+            .find(TermIndex.valueOf(request.getSnapshotTerm(), request.getSnapshotIndex()))
+            .map(entry -> ByteString.copyFrom(entry.toByteArray()))
+            .orElse(ByteString.EMPTY);
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot look up a configuration for " + caller, e);
+      } finally {
+        answering.remove(caller);
+      }
+    });
   }
 
   @Override
@@ -97,19 +96,18 @@ final class ConfigurationDiscovery implements Runnable {
     var unused =
         now.channel()
             .call(member, METHOD, request.toByteString(), TermDiscovery.CALL_TIMEOUT)
-            .whenCompleteAsync(
-                (response, failure) -> {
-                  try {
-                    if (failure == null) {
-                      now.configurations()
-                          .learn(snapshot, LogEntryProto.parseFrom(response.toByteArray()));
-                    }
-                  } catch (IOException | RuntimeException e) {
-                    LOG.warn("cannot use the configuration from {}", member, e);
-                  } finally {
-                    calling.remove(member);
-                  }
-                });
+            .whenCompleteAsync((response, failure) -> {
+              try {
+                if (failure == null) {
+                  now.configurations()
+                      .learn(snapshot, LogEntryProto.parseFrom(response.toByteArray()));
+                }
+              } catch (IOException | RuntimeException e) {
+                LOG.warn("cannot use the configuration from {}", member, e);
+              } finally {
+                calling.remove(member);
+              }
+            });
   }
 
   private record Started(

@@ -88,22 +88,21 @@ final class ConfigurationGuard {
    *     fenced or closing
    */
   List<Voters> verify() throws IOException {
-    return state.atomically(
-        () -> {
-          if (isFenced || !division.getInfo().isAlive()) {
-            return List.of();
-          }
-          List<RaftConfiguration> inForce = history.inForce();
-          Optional<String> violation = violation(latest(inForce));
-          if (violation.isEmpty()) {
-            return inForce.stream().map(Configurations::voters).toList();
-          }
-          isFenced = true;
-          haltPolicy.halt(
-              "checking the invariants of Raft",
-              new ReplicaFaultException(ReplicaFaultException.Kind.DIVERGED, violation.get()));
-          return List.of();
-        });
+    return state.atomically(() -> {
+      if (isFenced || !division.getInfo().isAlive()) {
+        return List.of();
+      }
+      List<RaftConfiguration> inForce = history.inForce();
+      Optional<String> violation = violation(latest(inForce));
+      if (violation.isEmpty()) {
+        return inForce.stream().map(Configurations::voters).toList();
+      }
+      isFenced = true;
+      haltPolicy.halt(
+          "checking the invariants of Raft",
+          new ReplicaFaultException(ReplicaFaultException.Kind.DIVERGED, violation.get()));
+      return List.of();
+    });
   }
 
   private Optional<String> violation(RaftConfiguration expected) throws IOException {

@@ -46,11 +46,10 @@ final class EvidenceCheck {
       var unused =
           CompletableFuture.completedFuture(tail)
               .thenCompose(evidence::findMissing)
-              .exceptionally(
-                  failure -> {
-                    LOG.warn("cannot compare the log with evidence outside the cluster", failure);
-                    return Optional.empty();
-                  })
+              .exceptionally(failure -> {
+                LOG.warn("cannot compare the log with evidence outside the cluster", failure);
+                return Optional.empty();
+              })
               .thenAccept(found -> conclude(end, found));
     }
   }

@@ -66,9 +66,8 @@ record MembershipChange(List<Peer> before, List<Peer> after) {
     Stream<Peer> listener =
         before.stream()
             .filter(peer -> peer.id().equals(leader))
-            .map(
-                peer ->
-                    new Peer(leader, peer.peerAddress(), peer.clientAddress(), /* voter= */ false));
+            .map(peer ->
+                new Peer(leader, peer.peerAddress(), peer.clientAddress(), /* voter= */ false));
     return new MembershipChange(before, Stream.concat(after.stream(), listener).toList());
   }
 

@@ -324,11 +324,10 @@ public final class RatisNode implements RaftNode {
             .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
     return change.after().equals(after)
         ? committed
-        : committed.thenCompose(
-            done ->
-                failed(
-                    AppendException.Outcome.UNKNOWN,
-                    self + " has given up its vote, and the next leader must remove it"));
+        : committed.thenCompose(done ->
+            failed(
+                AppendException.Outcome.UNKNOWN,
+                self + " has given up its vote, and the next leader must remove it"));
   }
 
   private static CompletableFuture<Void> failed(AppendException.Outcome outcome, String why) {

@@ -46,13 +46,12 @@ final class RatisProperties {
    */
   static void require(RaftProperties properties, Path logDirectory) {
     pinned(logDirectory)
-        .forEach(
-            (key, value) -> {
-              if (!value.equals(properties.get(key))) {
-                throw new IllegalStateException(
-                    key + " must be " + value + ", not " + properties.get(key));
-              }
-            });
+        .forEach((key, value) -> {
+          if (!value.equals(properties.get(key))) {
+            throw new IllegalStateException(
+                key + " must be " + value + ", not " + properties.get(key));
+          }
+        });
   }
 
   /** What must not change, by name. */

@@ -59,15 +59,14 @@ record SnapshotInstaller(
 
   /** Returns false for a deposed leader, which Ratis rejects. */
   private boolean follow(long term) throws IOException {
-    return state.atomically(
-        () -> {
-          DivisionInfo info = state.division().getInfo();
-          boolean isCurrent = info.isAlive() && term >= info.getCurrentTerm();
-          if (isCurrent) {
-            state.follow(term);
-          }
-          return isCurrent;
-        });
+    return state.atomically(() -> {
+      DivisionInfo info = state.division().getInfo();
+      boolean isCurrent = info.isAlive() && term >= info.getCurrentTerm();
+      if (isCurrent) {
+        state.follow(term);
+      }
+      return isCurrent;
+    });
   }
 
   private boolean isRestoring() {
@@ -92,10 +91,9 @@ record SnapshotInstaller(
       return log.getLastCommittedIndex() >= last.getIndex();
     }
     if (log.getNextIndex() > last.getIndex()) {
-      configurations.overwrite(
-          () -> {
-            var unused = log.truncate(last.getIndex());
-          });
+      configurations.overwrite(() -> {
+        var unused = log.truncate(last.getIndex());
+      });
     }
     return state.writes().awaitDurable();
   }

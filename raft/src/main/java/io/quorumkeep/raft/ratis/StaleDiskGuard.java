@@ -123,21 +123,20 @@ final class StaleDiskGuard {
     var unused =
         channel
             .call(peer, METHOD, reportFor(peer).encode(), CALL_TIMEOUT)
-            .whenComplete(
-                (response, failure) -> {
-                  calling.remove(peer);
-                  if (failure == null) {
-                    accept(server, peer, ProgressReport.decode(response));
-                  } else if (failure instanceof PeerCallException call && call.isUnknownMethod()) {
-                    accept(server, peer, ProgressReport.NOTHING_KNOWN);
-                  } else {
-                    // Its log may have grown since it last reported.
-                    reports.computeIfPresent(
-                        peer,
-                        (id, old) ->
-                            new ProgressReport(old.remembered(), LogPosition.NONE, old.verdict()));
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              calling.remove(peer);
+              if (failure == null) {
+                accept(server, peer, ProgressReport.decode(response));
+              } else if (failure instanceof PeerCallException call && call.isUnknownMethod()) {
+                accept(server, peer, ProgressReport.NOTHING_KNOWN);
+              } else {
+                // Its log may have grown since it last reported.
+                reports.computeIfPresent(
+                    peer,
+                    (id, old) ->
+                        new ProgressReport(old.remembered(), LogPosition.NONE, old.verdict()));
+              }
+            });
   }
 
   private ProgressReport reportFor(PeerId peer) {

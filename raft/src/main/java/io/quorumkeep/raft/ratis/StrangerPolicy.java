@@ -116,15 +116,13 @@ final class StrangerPolicy implements Runnable {
     var unused =
         channel
             .call(leader, METHOD, ByteString.EMPTY, CALL_TIMEOUT)
-            .whenComplete(
-                (former, failure) -> {
-                  if (failure == null) {
-                    known.merge(former.asReadOnlyByteBuffer());
-                  } else if (!(failure instanceof PeerCallException call
-                      && call.isUnknownMethod())) {
-                    askedFor = -1;
-                  }
-                });
+            .whenComplete((former, failure) -> {
+              if (failure == null) {
+                known.merge(former.asReadOnlyByteBuffer());
+              } else if (!(failure instanceof PeerCallException call && call.isUnknownMethod())) {
+                askedFor = -1;
+              }
+            });
   }
 
   private record Started(RaftServer.Division division, PeerChannel channel) {}

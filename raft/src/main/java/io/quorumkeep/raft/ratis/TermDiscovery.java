@@ -148,29 +148,27 @@ final class TermDiscovery implements Runnable {
   private CompletableFuture<?> ask(Started now, PeerId node) {
     return now.channel()
         .call(node, METHOD, cluster, CALL_TIMEOUT)
-        .handleAsync(
-            (response, failure) -> {
-              try {
-                if (isOlder(failure)) {
-                  voteGuard.update(recovery -> recovery.onOlderBuild(node));
-                } else if (response != null && !response.isEmpty()) {
-                  accept(node, TermReport.decode(response));
-                }
-              } catch (IOException | RuntimeException e) {
-                LOG.warn("cannot use the report of {}", node, e);
-              } finally {
-                calling.remove(node);
-              }
-              return null;
-            });
+        .handleAsync((response, failure) -> {
+          try {
+            if (isOlder(failure)) {
+              voteGuard.update(recovery -> recovery.onOlderBuild(node));
+            } else if (response != null && !response.isEmpty()) {
+              accept(node, TermReport.decode(response));
+            }
+          } catch (IOException | RuntimeException e) {
+            LOG.warn("cannot use the report of {}", node, e);
+          } finally {
+            calling.remove(node);
+          }
+          return null;
+        });
   }
 
   private void accept(PeerId node, TermReport report) {
-    voteGuard.update(
-        recovery -> {
-          recovery.onReport(node, report);
-          members.report(recovery.reportedVoters());
-        });
+    voteGuard.update(recovery -> {
+      recovery.onReport(node, report);
+      members.report(recovery.reportedVoters());
+    });
   }
 
   private record Started(

@@ -47,9 +47,8 @@ public final class DurableDirectories {
   public static Optional<String> complaint(Path directory) {
     try {
       return reason(directory.toRealPath(), Files.readAllLines(MOUNTS))
-          .map(
-              reason ->
-                  "data in " + directory + " would not survive a power failure: it is " + reason);
+          .map(reason ->
+              "data in " + directory + " would not survive a power failure: it is " + reason);
     } catch (IOException | InvalidPathException e) {
       LOG.warn("cannot determine the file system of {}", directory, e);
       return Optional.empty();

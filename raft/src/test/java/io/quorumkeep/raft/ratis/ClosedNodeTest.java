@@ -39,10 +39,9 @@ class ClosedNodeTest {
 
     await()
         .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(
-            () -> {
-              System.gc();
-              assertThat(states).allMatch(state -> state.refersTo(null), "is collected");
-            });
+        .untilAsserted(() -> {
+          System.gc();
+          assertThat(states).allMatch(state -> state.refersTo(null), "is collected");
+        });
   }
 }

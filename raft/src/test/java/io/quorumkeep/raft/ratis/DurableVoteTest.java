@@ -176,14 +176,13 @@ class DurableVoteTest {
 
   private RequestVoteReplyProto vote(ManagedChannel channel) {
     Awaitility.await()
-        .until(
-            () ->
-                !ClientCalls.blockingUnaryCall(
-                        channel,
-                        PeerService.method(StaleDiskGuard.METHOD),
-                        CallOptions.DEFAULT,
-                        ProgressReport.NOTHING_KNOWN.encode())
-                    .isEmpty());
+        .until(() ->
+            !ClientCalls.blockingUnaryCall(
+                    channel,
+                    PeerService.method(StaleDiskGuard.METHOD),
+                    CallOptions.DEFAULT,
+                    ProgressReport.NOTHING_KNOWN.encode())
+                .isEmpty());
     return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
         .requestVote(
             RequestVoteRequestProto.newBuilder()

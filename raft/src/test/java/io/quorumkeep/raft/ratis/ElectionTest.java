@@ -345,11 +345,10 @@ class ElectionTest {
       AtomicReference<Long> term = new AtomicReference<>();
       Awaitility.await()
           .during(SEVERAL_TIMEOUTS)
-          .until(
-              () -> {
-                long now = cluster.node("n1").log().status().term();
-                return Long.valueOf(now).equals(term.getAndSet(now));
-              });
+          .until(() -> {
+            long now = cluster.node("n1").log().status().term();
+            return Long.valueOf(now).equals(term.getAndSet(now));
+          });
     }
   }
 

@@ -167,10 +167,9 @@ final class ExplorerHistory implements AutoCloseable {
         STEP_LIMIT,
         () -> {
           leader()
-              .ifPresent(
-                  now ->
-                      writes.computeIfAbsent(
-                          now.log().status().term(), term -> cluster.propose(now, 0)));
+              .ifPresent(now ->
+                  writes.computeIfAbsent(
+                      now.log().status().term(), term -> cluster.propose(now, 0)));
           return writes.values().stream()
               .anyMatch(each -> each.isDone() && !each.isCompletedExceptionally());
         });
@@ -278,13 +277,11 @@ final class ExplorerHistory implements AutoCloseable {
               // Each request writes a configuration, and followers learn its commit only later.
               leader()
                   .filter(now -> now.log().status().members().size() < NODES.size())
-                  .ifPresent(
-                      now ->
-                          change.set(
-                              cluster.requestChange(
-                                  now,
-                                  members(
-                                      Members.of(now.log().status().members()).voters(), NODES))));
+                  .ifPresent(now ->
+                      change.set(
+                          cluster.requestChange(
+                              now,
+                              members(Members.of(now.log().status().members()).voters(), NODES))));
             }
             pass(TIMEOUTS.min(), () -> false);
             return NODES.stream().allMatch(this::isFullMember);

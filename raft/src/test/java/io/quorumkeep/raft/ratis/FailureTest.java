@@ -60,11 +60,10 @@ class FailureTest {
     cluster.propose("for two");
     cluster.stop(others.get(1));
     Awaitility.await()
-        .until(
-            () -> {
-              List<Role> roles = cluster.stateMachine(leader).roles();
-              return roles.lastIndexOf(Role.FOLLOWER) > roles.lastIndexOf(Role.LEADER);
-            });
+        .until(() -> {
+          List<Role> roles = cluster.stateMachine(leader).roles();
+          return roles.lastIndexOf(Role.FOLLOWER) > roles.lastIndexOf(Role.LEADER);
+        });
 
     cluster.start(others.get(0));
 
@@ -81,33 +80,30 @@ class FailureTest {
     CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> cluster.stop(others));
     Awaitility.await()
         .pollInterval(Duration.ofMillis(20))
-        .until(
-            () -> {
-              CompletableFuture<LogPosition> unused =
-                  cluster
-                      .node(leader)
-                      .log()
-                      .propose(ByteString.copyFromUtf8("alone"))
-                      .whenComplete(
-                          (position, failure) -> {
-                            if (failure != null) {
-                              failures.add(failure);
-                            }
-                          });
-              List<Role> roles = cluster.stateMachine(leader).roles();
-              return roles.lastIndexOf(Role.FOLLOWER) > roles.lastIndexOf(Role.LEADER);
-            });
+        .until(() -> {
+          CompletableFuture<LogPosition> unused =
+              cluster
+                  .node(leader)
+                  .log()
+                  .propose(ByteString.copyFromUtf8("alone"))
+                  .whenComplete((position, failure) -> {
+                    if (failure != null) {
+                      failures.add(failure);
+                    }
+                  });
+          List<Role> roles = cluster.stateMachine(leader).roles();
+          return roles.lastIndexOf(Role.FOLLOWER) > roles.lastIndexOf(Role.LEADER);
+        });
     stopped.join();
     CompletableFuture<LogPosition> tooLate =
         cluster.node(leader).log().propose(ByteString.copyFromUtf8("too late"));
 
     // The last of them may have come when the leader had stepped down already.
     Awaitility.await()
-        .untilAsserted(
-            () ->
-                assertThat(failures)
-                    .extracting(failure -> ((AppendException) failure).outcome())
-                    .contains(AppendException.Outcome.UNKNOWN));
+        .untilAsserted(() ->
+            assertThat(failures)
+                .extracting(failure -> ((AppendException) failure).outcome())
+                .contains(AppendException.Outcome.UNKNOWN));
     assertThat(tooLate)
         .failsWithin(Patience.LIMIT)
         .withThrowableThat()
@@ -192,9 +188,8 @@ class FailureTest {
     SuccessorPreconnect.request(cluster.node(leader).channel(), new PeerId(successor)).join();
 
     Awaitility.await()
-        .until(
-            () ->
-                channels.stream().allMatch(one -> one.getState(false) == ConnectivityState.READY));
+        .until(() ->
+            channels.stream().allMatch(one -> one.getState(false) == ConnectivityState.READY));
   }
 
   @Test
@@ -263,10 +258,9 @@ class FailureTest {
 
     assertThat(node.problem().orElseThrow()).contains("restart this node");
     Awaitility.await()
-        .untilAsserted(
-            () ->
-                assertThat(cluster.halts())
-                    .containsExactly(follower + " being a member of the cluster"));
+        .untilAsserted(() ->
+            assertThat(cluster.halts())
+                .containsExactly(follower + " being a member of the cluster"));
   }
 
   @Test

@@ -158,10 +158,8 @@ final class LoneFollower implements AutoCloseable {
     }
     Stream.of(entries.split(" "))
         .filter(each -> !each.isEmpty())
-        .forEach(
-            each ->
-                append.addEntries(
-                    entry(term, previous.index() + 1 + append.getEntriesCount(), each)));
+        .forEach(each ->
+            append.addEntries(entry(term, previous.index() + 1 + append.getEntriesCount(), each)));
     return exchange(RaftServerProtocolServiceStub::appendEntries, append.build());
   }
 

@@ -146,10 +146,9 @@ record MemberChangeCase(Kind kind, int change, Step step, Fault fault, String vi
 
   String subject() {
     return Stream.concat(before().all().stream(), after().all().stream())
-        .filter(
-            node ->
-                before().voters().contains(node) != after().voters().contains(node)
-                    || before().all().contains(node) != after().all().contains(node))
+        .filter(node ->
+            before().voters().contains(node) != after().voters().contains(node)
+                || before().all().contains(node) != after().all().contains(node))
         .findFirst()
         .orElse("n3");
   }
@@ -209,10 +208,9 @@ record MemberChangeCase(Kind kind, int change, Step step, Fault fault, String vi
     }
     return present().contains(victim)
         && inForce().stream()
-            .allMatch(
-                members ->
-                    members.voters().stream().filter(lostDisks::contains).count()
-                        < Math.min(2, members.voters().size()));
+            .allMatch(members ->
+                members.voters().stream().filter(lostDisks::contains).count()
+                    < Math.min(2, members.voters().size()));
   }
 
   @Override

@@ -80,10 +80,8 @@ class MemberChangeEnumerationTest {
     ExecutorService pool = Executors.newFixedThreadPool(AT_ONCE);
     try {
       batches(cases).stream()
-          .map(
-              each ->
-                  CompletableFuture.runAsync(
-                      () -> run(each, started, cases.size(), failures), pool))
+          .map(each ->
+              CompletableFuture.runAsync(() -> run(each, started, cases.size(), failures), pool))
           .toList()
           .forEach(CompletableFuture::join);
     } finally {

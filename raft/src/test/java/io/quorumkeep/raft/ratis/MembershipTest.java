@@ -187,11 +187,9 @@ class MembershipTest {
 
       Awaitility.await()
           .during(Duration.ofSeconds(3))
-          .until(
-              () ->
-                  cluster.peers().stream()
-                      .noneMatch(
-                          peer -> cluster.node(peer.id().value()).log().status().isLeader()));
+          .until(() ->
+              cluster.peers().stream()
+                  .noneMatch(peer -> cluster.node(peer.id().value()).log().status().isLeader()));
     }
   }
 

@@ -75,10 +75,9 @@ class MinorityTest {
           .as("what a follower on 0.4 would adopt")
           .filteredOn(InstallSnapshotRequestProto::hasLastRaftConfigurationLogEntryProto)
           .isNotEmpty()
-          .allMatch(
-              chunk ->
-                  chunk.getSnapshotChunk().getDone()
-                      && chunk.getLastRaftConfigurationLogEntryProto().getIndex() < snapshot);
+          .allMatch(chunk ->
+              chunk.getSnapshotChunk().getDone()
+                  && chunk.getLastRaftConfigurationLogEntryProto().getIndex() < snapshot);
       cluster.network().apply(ScriptedNetwork.Rule.NONE);
       cluster.assertSafe(cluster.running());
     }

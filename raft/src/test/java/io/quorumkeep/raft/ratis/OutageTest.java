@@ -88,11 +88,10 @@ class OutageTest {
   private static void assertAnsweredSoon(BooleanSupplier call) {
     AtomicInteger calls = new AtomicInteger();
     Awaitility.await()
-        .until(
-            () -> {
-              calls.incrementAndGet();
-              return call.getAsBoolean();
-            });
+        .until(() -> {
+          calls.incrementAndGet();
+          return call.getAsBoolean();
+        });
     assertThat(calls).hasValueLessThanOrEqualTo(MOST_CALLS);
   }
 

@@ -147,21 +147,20 @@ final class RaftInvariants implements ScriptedNetwork.Observer {
         name,
         node ->
             node.electionState()
-                .atomically(
-                    () -> {
-                      if (!node.electionState().isInstallingSnapshot()) {
-                        // During an overwrite, only the entries that were sent or read earlier are
-                        // known.
-                        boolean isReadable = !node.electionState().writes().isOverwritePending();
-                        checkLog(name, node.division(), isReadable);
-                        if (isReadable
-                            || contents.containsKey(ElectionState.lastEntry(node.division()))) {
-                          checkConfiguration(name, node.division());
-                        }
-                        checkLeader(name, node.division());
-                      }
-                      return name;
-                    }));
+                .atomically(() -> {
+                  if (!node.electionState().isInstallingSnapshot()) {
+                    // During an overwrite, only the entries that were sent or read earlier are
+                    // known.
+                    boolean isReadable = !node.electionState().writes().isOverwritePending();
+                    checkLog(name, node.division(), isReadable);
+                    if (isReadable
+                        || contents.containsKey(ElectionState.lastEntry(node.division()))) {
+                      checkConfiguration(name, node.division());
+                    }
+                    checkLeader(name, node.division());
+                  }
+                  return name;
+                }));
   }
 
   private void inspect(String name, CheckedConsumer<RatisNode, IOException> check) {

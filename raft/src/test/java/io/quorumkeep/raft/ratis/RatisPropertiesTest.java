@@ -63,17 +63,16 @@ class RatisPropertiesTest {
   @Test
   void givenAnyPinnedPropertyOverridden_whenRequired_thenRefusedNamingIt() {
     RatisProperties.pinned(directory)
-        .forEach(
-            (key, value) -> {
-              RaftProperties properties = new RaftProperties();
-              RatisProperties.pinned(directory).forEach(properties::set);
-              RatisProperties.require(properties, directory);
+        .forEach((key, value) -> {
+          RaftProperties properties = new RaftProperties();
+          RatisProperties.pinned(directory).forEach(properties::set);
+          RatisProperties.require(properties, directory);
 
-              properties.set(key, value + "0");
+          properties.set(key, value + "0");
 
-              assertThatThrownBy(() -> RatisProperties.require(properties, directory))
-                  .isInstanceOf(IllegalStateException.class)
-                  .hasMessageContaining(key);
-            });
+          assertThatThrownBy(() -> RatisProperties.require(properties, directory))
+              .isInstanceOf(IllegalStateException.class)
+              .hasMessageContaining(key);
+        });
   }
 }

@@ -43,12 +43,11 @@ class RatisWorkaroundsTest {
 
       Awaitility.await()
           .pollInterval(Duration.ofSeconds(2))
-          .untilAsserted(
-              () -> {
-                long now = cpuNanos(appender);
-                Duration used = Duration.ofNanos(now - previous.getAndSet(now));
-                assertThat(used).isPositive().isLessThan(Duration.ofMillis(50));
-              });
+          .untilAsserted(() -> {
+            long now = cpuNanos(appender);
+            Duration used = Duration.ofNanos(now - previous.getAndSet(now));
+            assertThat(used).isPositive().isLessThan(Duration.ofMillis(50));
+          });
     }
   }
 

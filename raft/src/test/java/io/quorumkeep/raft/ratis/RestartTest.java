@@ -160,10 +160,9 @@ class RestartTest {
                 .initialPeers(settings.initialPeers())
                 .allowNonDurableDirectories(true)
                 .build();
-        assertThatThrownBy(
-                () ->
-                    RatisNode.start(
-                        renamed, cluster.stateMachine(node), Map.of(), HaltPolicy.process()))
+        assertThatThrownBy(() ->
+                RatisNode.start(
+                    renamed, cluster.stateMachine(node), Map.of(), HaltPolicy.process()))
             .isInstanceOf(StartRefusedException.class)
             .hasMessageContaining("another name")
             .hasMessageNotContaining("remove");
@@ -185,10 +184,9 @@ class RestartTest {
                   settings.clusterId(), settings.self(), settings.directory(), settings.tls())
               .initialPeers(settings.initialPeers())
               .build();
-      assertThatThrownBy(
-              () ->
-                  RatisNode.start(
-                      production, cluster.stateMachine("n1"), Map.of(), HaltPolicy.process()))
+      assertThatThrownBy(() ->
+              RatisNode.start(
+                  production, cluster.stateMachine("n1"), Map.of(), HaltPolicy.process()))
           .isInstanceOf(StartRefusedException.class)
           .hasMessageContaining("in memory");
 

@@ -193,11 +193,10 @@ final class ScriptedCluster implements AutoCloseable {
     return leader
         .log()
         .propose(entry)
-        .thenApply(
-            position -> {
-              acknowledged.add(entry);
-              return position;
-            });
+        .thenApply(position -> {
+          acknowledged.add(entry);
+          return position;
+        });
   }
 
   /** Sends one message on a new stream, in the name of a node. */
@@ -252,10 +251,9 @@ final class ScriptedCluster implements AutoCloseable {
         names + " to have " + last + " and their votes",
         () ->
             names.stream()
-                .allMatch(
-                    name ->
-                        files.stateMachine(name).applied().index() >= last.index()
-                            && !hasNewDisk(name)));
+                .allMatch(name ->
+                    files.stateMachine(name).applied().index() >= last.index()
+                        && !hasNewDisk(name)));
     invariants.checkAll();
   }
 
@@ -286,13 +284,12 @@ final class ScriptedCluster implements AutoCloseable {
     List<Peer> after =
         target.all().stream()
             .map(files::peer)
-            .map(
-                peer ->
-                    new Peer(
-                        peer.id(),
-                        peer.peerAddress(),
-                        peer.clientAddress(),
-                        target.voters().contains(peer.id().value())))
+            .map(peer ->
+                new Peer(
+                    peer.id(),
+                    peer.peerAddress(),
+                    peer.clientAddress(),
+                    target.voters().contains(peer.id().value())))
             .toList();
     leader.introduce(after);
     return leader

@@ -58,11 +58,10 @@ class StaleDiskTest {
       throws IOException {
     LogPosition seen = commit("seen by n2", NODES);
     Awaitility.await()
-        .until(
-            () ->
-                ((RatisNode) cluster.node("n2"))
-                    .division().getCommitInfos().stream()
-                        .allMatch(commit -> commit.getCommitIndex() >= seen.index()));
+        .until(() ->
+            ((RatisNode) cluster.node("n2"))
+                .division().getCommitInfos().stream()
+                    .allMatch(commit -> commit.getCommitIndex() >= seen.index()));
     cluster.stop(NODES);
     loseTheRevocation();
 
@@ -133,10 +132,9 @@ class StaleDiskTest {
   private void assertWaitsForN1(String reason) {
     Awaitility.await()
         .during(Duration.ofMillis(1500))
-        .until(
-            () ->
-                cluster.node("n3").electionProblem().orElse("").contains(reason)
-                    && cluster.node("n2").log().status().leader() == null);
+        .until(() ->
+            cluster.node("n3").electionProblem().orElse("").contains(reason)
+                && cluster.node("n2").log().status().leader() == null);
     cluster.awaitApplied("n3", commit("today", List.of("n1")));
     awaitVote("n3");
     assertThat(cluster.stateMachine("n3").entries()).contains(REVOCATION);

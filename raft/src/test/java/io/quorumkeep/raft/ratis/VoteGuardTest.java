@@ -30,16 +30,15 @@ class VoteGuardTest {
     for (long term : List.of(9L, 10L)) {
       assertThat(restart().isNew()).isTrue();
       LogPosition last = new LogPosition(term, 7);
-      guard.update(
-          recovery ->
-              recovery.onReport(
+      guard.update(recovery ->
+          recovery.onReport(
+              OTHER,
+              new TermReport(
                   OTHER,
-                  new TermReport(
-                      OTHER,
-                      term,
-                      last,
-                      List.of(new Voters(Set.of(SELF, OTHER), Set.of())),
-                      List.of())));
+                  term,
+                  last,
+                  List.of(new Voters(Set.of(SELF, OTHER), Set.of())),
+                  List.of())));
       assertVotesAfter(guard, last);
 
       guard.update(recovery -> recovery.onAppend(OTHER, term, 7));

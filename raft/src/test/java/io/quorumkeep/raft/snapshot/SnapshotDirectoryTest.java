@@ -139,10 +139,8 @@ class SnapshotDirectoryTest {
             .toBytes();
     String escaping = new String(manifest, StandardCharsets.UTF_8).replace("state/x", "../../x");
 
-    assertThatThrownBy(
-            () ->
-                SnapshotManifest.parse(
-                    escaping.getBytes(StandardCharsets.UTF_8), Path.of("manifest")))
+    assertThatThrownBy(() ->
+            SnapshotManifest.parse(escaping.getBytes(StandardCharsets.UTF_8), Path.of("manifest")))
         .isInstanceOf(SnapshotDamagedException.class);
     assertThatThrownBy(() -> new FileDigest("../x", 1, "0".repeat(64)))
         .isInstanceOf(IllegalArgumentException.class);

@@ -208,10 +208,9 @@ public final class TestCluster implements AutoCloseable {
   /** Does something that mostly waits to each member, on a separate thread, and waits for all. */
   public static <T> void atOnce(List<T> members, Consumer<T> action) {
     members.stream()
-        .map(
-            member ->
-                CompletableFuture.runAsync(
-                    () -> action.accept(member), task -> new Thread(task).start()))
+        .map(member ->
+            CompletableFuture.runAsync(
+                () -> action.accept(member), task -> new Thread(task).start()))
         .toList()
         .forEach(CompletableFuture::join);
   }
@@ -299,14 +298,13 @@ public final class TestCluster implements AutoCloseable {
         // A new member may need a large snapshot first.
         .atMost(FORMATION)
         .ignoreExceptionsInstanceOf(CompletionException.class)
-        .until(
-            () -> {
-              if (!done.getAsBoolean()) {
-                // The next leader may be a member that a test has started by itself.
-                leader().ifPresent(name -> request.apply(node(name)).join());
-              }
-              return done.getAsBoolean();
-            });
+        .until(() -> {
+          if (!done.getAsBoolean()) {
+            // The next leader may be a member that a test has started by itself.
+            leader().ifPresent(name -> request.apply(node(name)).join());
+          }
+          return done.getAsBoolean();
+        });
   }
 
   /** Proposes on the leader, and waits. If it no longer leads, the next leader is asked. */

@@ -69,10 +69,9 @@ public sealed class RemotePrivateKey implements PrivateKey {
         SigningScheme.ALL.stream()
             .filter(each -> each.kind().equals(found.algorithm()))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new InvalidKeyException(
-                        key + " cannot sign: its key type is " + found.algorithm()));
+            .orElseThrow(() ->
+                new InvalidKeyException(
+                    key + " cannot sign: its key type is " + found.algorithm()));
     PublicKey publicKey =
         KeyFactory.getInstance(scheme.keyAlgorithm())
             .generatePublic(new X509EncodedKeySpec(found.der()));

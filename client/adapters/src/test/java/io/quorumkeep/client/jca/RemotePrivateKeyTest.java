@@ -71,9 +71,8 @@ class RemotePrivateKeyTest {
     KeyStore keys = key.keyStore(key.certificate());
 
     assertThat(pair.getPrivate().getEncoded()).isNull();
-    assertThatThrownBy(
-            () ->
-                new ObjectOutputStream(new ByteArrayOutputStream()).writeObject(pair.getPrivate()))
+    assertThatThrownBy(() ->
+            new ObjectOutputStream(new ByteArrayOutputStream()).writeObject(pair.getPrivate()))
         .isInstanceOf(NotSerializableException.class);
     assertThatThrownBy(() -> keys.store(new ByteArrayOutputStream(), new char[0]))
         .isInstanceOf(UnsupportedOperationException.class);

@@ -213,13 +213,12 @@ class UsersOfPrivateKeysTest {
 
       assertThat(new CMSSignedData(message).getSignerInfos())
           .singleElement()
-          .satisfies(
-              signer ->
-                  assertThat(
-                          signer.verify(
-                              new JcaSimpleSignerInfoVerifierBuilder()
-                                  .build(new JcaX509CertificateHolder(certificate))))
-                      .isTrue());
+          .satisfies(signer ->
+              assertThat(
+                      signer.verify(
+                          new JcaSimpleSignerInfoVerifierBuilder()
+                              .build(new JcaX509CertificateHolder(certificate))))
+                  .isTrue());
     }
   }
 

@@ -75,14 +75,13 @@ class FolderTest {
     Folder folder = folder(kind, "failed/write");
     folder.create();
 
-    assertThatThrownBy(
-            () ->
-                folder.write(
-                    FILE,
-                    out -> {
-                      out.write(new byte[S3Upload.PART_BYTES + 1]);
-                      throw new IOException("the cluster does not answer");
-                    }))
+    assertThatThrownBy(() ->
+            folder.write(
+                FILE,
+                out -> {
+                  out.write(new byte[S3Upload.PART_BYTES + 1]);
+                  throw new IOException("the cluster does not answer");
+                }))
         .hasMessage("the cluster does not answer");
 
     assertThat(folder.files()).isEmpty();

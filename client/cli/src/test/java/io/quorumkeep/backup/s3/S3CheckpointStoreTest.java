@@ -47,14 +47,11 @@ class S3CheckpointStoreTest {
     client = S3Folder.at("s3://" + BUCKET, Map.of()).client();
     client.createBucket(create -> create.bucket(BUCKET).objectLockEnabledForBucket(true));
     // AWS does these two by itself.
-    client.putBucketVersioning(
-        put ->
-            put.bucket(BUCKET)
-                .versioningConfiguration(v -> v.status(BucketVersioningStatus.ENABLED)));
-    client.putObjectLockConfiguration(
-        put ->
-            put.bucket(BUCKET)
-                .objectLockConfiguration(c -> c.objectLockEnabled(ObjectLockEnabled.ENABLED)));
+    client.putBucketVersioning(put ->
+        put.bucket(BUCKET).versioningConfiguration(v -> v.status(BucketVersioningStatus.ENABLED)));
+    client.putObjectLockConfiguration(put ->
+        put.bucket(BUCKET)
+            .objectLockConfiguration(c -> c.objectLockEnabled(ObjectLockEnabled.ENABLED)));
   }
 
   @BeforeEach
@@ -82,14 +79,13 @@ class S3CheckpointStoreTest {
   void givenCheckpoint_whenKept_thenTheRequestLocksIt() throws IOException {
     List<String> seen = new ArrayList<>();
     s3.gate()
-        .obey(
-            request -> {
-              seen.add(request.getRequestHeaders().getFirst("x-amz-object-lock-mode"));
-              seen.add(request.getRequestHeaders().getFirst("x-amz-object-lock-retain-until-date"));
-              return request.getRequestHeaders().containsKey("Content-MD5")
-                  ? Fate.PASSES
-                  : Fate.INVALID;
-            });
+        .obey(request -> {
+          seen.add(request.getRequestHeaders().getFirst("x-amz-object-lock-mode"));
+          seen.add(request.getRequestHeaders().getFirst("x-amz-object-lock-retain-until-date"));
+          return request.getRequestHeaders().containsKey("Content-MD5")
+              ? Fate.PASSES
+              : Fate.INVALID;
+        });
     Instant before = Instant.now().minusSeconds(1);
 
     memory.keep(witnessed(cluster, 11));

@@ -133,12 +133,11 @@ public final class S3FaultProxy implements AutoCloseable {
   }
 
   private static void copy(Map<String, List<String>> headers, BiConsumer<String, String> to) {
-    headers.forEach(
-        (name, values) -> {
-          if (name != null && !OF_THE_CONNECTION.contains(name.toLowerCase(Locale.ROOT))) {
-            values.forEach(value -> to.accept(name, value));
-          }
-        });
+    headers.forEach((name, values) -> {
+      if (name != null && !OF_THE_CONNECTION.contains(name.toLowerCase(Locale.ROOT))) {
+        values.forEach(value -> to.accept(name, value));
+      }
+    });
   }
 
   @Override

@@ -21,13 +21,12 @@ class CommandListTest {
     String expected =
         QuorumkeepCli.line(name -> name.equals("quorumkeep")).getSubcommands().values().stream()
             .distinct()
-            .map(
-                each ->
-                    String.format(
-                        Locale.ROOT,
-                        "  %-24s %s\n",
-                        each.getCommandName(),
-                        each.getCommandSpec().usageMessage().description()[0]))
+            .map(each ->
+                String.format(
+                    Locale.ROOT,
+                    "  %-24s %s\n",
+                    each.getCommandName(),
+                    each.getCommandSpec().usageMessage().description()[0]))
             .collect(Collectors.joining());
     if (Boolean.getBoolean("quorumkeep.regenerate")) {
       Files.writeString(FILE, expected);

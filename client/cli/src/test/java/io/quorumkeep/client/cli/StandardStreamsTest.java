@@ -115,14 +115,13 @@ class StandardStreamsTest {
   void givenSocketAsStandardInput_whenEncrypted_thenItIsRead() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       CompletableFuture<Void> sent =
-          CompletableFuture.runAsync(
-              () -> {
-                try (Socket socket = server.accept()) {
-                  socket.getOutputStream().write("4111".getBytes(UTF_8));
-                } catch (IOException e) {
-                  throw new IllegalStateException(e);
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try (Socket socket = server.accept()) {
+              socket.getOutputStream().write("4111".getBytes(UTF_8));
+            } catch (IOException e) {
+              throw new IllegalStateException(e);
+            }
+          });
 
       String printed =
           cli.runInShell(

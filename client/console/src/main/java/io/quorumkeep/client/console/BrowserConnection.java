@@ -157,12 +157,11 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
     byte[] bytes = body.toByteArray();
     try {
       replacePending(
-          workers.submit(
-              () -> {
-                FullHttpResponse response = work(request, bytes);
-                boolean keep = HttpUtil.isKeepAlive(request);
-                context.executor().execute(() -> send(context, response, keep));
-              }));
+          workers.submit(() -> {
+            FullHttpResponse response = work(request, bytes);
+            boolean keep = HttpUtil.isKeepAlive(request);
+            context.executor().execute(() -> send(context, response, keep));
+          }));
     } catch (RejectedExecutionException e) {
       String message = "the console is busy; try again";
       send(context, response(refusal(429, Code.RESOURCE_EXHAUSTED, "OVERLOADED", message)), false);
@@ -201,14 +200,13 @@ final class BrowserConnection extends SimpleChannelInboundHandler<HttpObject> {
     var unused =
         context
             .writeAndFlush(response)
-            .addListener(
-                written -> {
-                  if (keep && written.isSuccess()) {
-                    isAnswering = false;
-                  } else {
-                    var unusedClosing = context.close();
-                  }
-                });
+            .addListener(written -> {
+              if (keep && written.isSuccess()) {
+                isAnswering = false;
+              } else {
+                var unusedClosing = context.close();
+              }
+            });
   }
 
   private void awaitBrowser(ChannelHandlerContext context) {

@@ -35,12 +35,11 @@ final class ReportRoute implements Function<BrowserRequest, ResponseBody> {
   public ResponseBody apply(BrowserRequest request) {
     request
         .query()
-        .forEach(
-            (name, values) -> {
-              if (!PARAMETERS.contains(name) || values.size() != 1) {
-                throw HttpRefusal.invalid(name, "unknown or repeated report parameter");
-              }
-            });
+        .forEach((name, values) -> {
+          if (!PARAMETERS.contains(name) || values.size() != 1) {
+            throw HttpRefusal.invalid(name, "unknown or repeated report parameter");
+          }
+        });
     if (!places.tryAcquire()) {
       throw refusal(Code.UNAVAILABLE, "OVERLOADED", "other reports are being generated; try again");
     }

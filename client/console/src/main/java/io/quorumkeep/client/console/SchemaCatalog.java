@@ -31,12 +31,11 @@ record SchemaCatalog(List<String> algorithms, List<PermissionEntry> permissions)
             Comparator.comparing((MethodDescriptor method) -> permissionsOf(method).size())
                 .thenComparing(
                     method -> method.getOptions().getExtension(OptionsProto.operation).getNumber()))
-        .forEachOrdered(
-            method -> {
-              for (Permission permission : permissionsOf(method)) {
-                methods.computeIfAbsent(permission, unused -> new ArrayList<>()).add(method);
-              }
-            });
+        .forEachOrdered(method -> {
+          for (Permission permission : permissionsOf(method)) {
+            methods.computeIfAbsent(permission, unused -> new ArrayList<>()).add(method);
+          }
+        });
     // These two only name operations in the audit trail. Nobody needs them.
     methods.remove(Permission.PERMISSION_UNSEAL);
     methods.remove(Permission.PERMISSION_LOG_IN);

@@ -90,12 +90,11 @@ class ConsoleServerTest {
 
     assertThat(cluster.requests(SuspendKeyRequest.class))
         .singleElement()
-        .satisfies(
-            request -> {
-              assertThat(request.getName()).isEqualTo(KEY);
-              assertThat(request.getReason()).isEqualTo("geprüft");
-              assertThat(request.getRequestId()).hasSize(36);
-            });
+        .satisfies(request -> {
+          assertThat(request.getName()).isEqualTo(KEY);
+          assertThat(request.getReason()).isEqualTo("geprüft");
+          assertThat(request.getRequestId()).hasSize(36);
+        });
   }
 
   @ParameterizedTest

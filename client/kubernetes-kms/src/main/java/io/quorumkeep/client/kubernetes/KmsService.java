@@ -79,19 +79,17 @@ final class KmsService extends KeyManagementServiceGrpc.KeyManagementServiceImpl
       result = CompletableFuture.failedFuture(e);
     }
     var unused =
-        result.whenComplete(
-            (answer, failure) -> {
-              Status status = failure == null ? Status.OK : statusOf(failure);
-              metrics.answered(method, status.getCode(), System.nanoTime() - began);
-              if (status.isOk()) {
-                caller.onNext(answer);
-                caller.onCompleted();
-              } else {
-                log.accept(
-                    "warning: " + method + " " + uid + " failed: " + status.getDescription());
-                caller.onError(status.asRuntimeException());
-              }
-            });
+        result.whenComplete((answer, failure) -> {
+          Status status = failure == null ? Status.OK : statusOf(failure);
+          metrics.answered(method, status.getCode(), System.nanoTime() - began);
+          if (status.isOk()) {
+            caller.onNext(answer);
+            caller.onCompleted();
+          } else {
+            log.accept("warning: " + method + " " + uid + " failed: " + status.getDescription());
+            caller.onError(status.asRuntimeException());
+          }
+        });
   }
 
   /** Ends a tenth earlier than the caller's, so that it still learns what was wrong. */

@@ -49,22 +49,18 @@ public final class Scans {
     Pages.of(
             token -> admin.listRecipients(request.setPageToken(token).build()),
             ListRecipientsResponse::getNextPageToken)
-        .forEach(
-            page -> {
-              page.getRecipientsList()
-                  .forEach(one -> all.merge(one.getPrincipal(), one, Scans::sum));
-              if (all.size() > most) {
-                throw new IllegalArgumentException(
-                    "more than "
-                        + most
-                        + " principals received it; use listRecipients page by page");
-              }
-              if (page.getDeletedRecords() > 0) {
-                progress.missed(page.getDeletedRecords());
-              }
-              progress.covered(page.getCoverage());
-              progress.scanned(page.getToSequence(), page.getEndSequence());
-            });
+        .forEach(page -> {
+          page.getRecipientsList().forEach(one -> all.merge(one.getPrincipal(), one, Scans::sum));
+          if (all.size() > most) {
+            throw new IllegalArgumentException(
+                "more than " + most + " principals received it; use listRecipients page by page");
+          }
+          if (page.getDeletedRecords() > 0) {
+            progress.missed(page.getDeletedRecords());
+          }
+          progress.covered(page.getCoverage());
+          progress.scanned(page.getToSequence(), page.getEndSequence());
+        });
     return List.copyOf(all.values());
   }
 

@@ -234,11 +234,10 @@ public final class DataKeyCache implements AutoCloseable {
     synchronized (table) {
       // A call in flight may have been evaluated before the rotation.
       loading.keySet().removeIf(slot -> slot.encrypts() && slot.key().equals(current.key()));
-      table.dropIf(
-          key ->
-              key.use().encrypts()
-                  && key.use().version().key().equals(current.key())
-                  && key.use().version().number() < current.number());
+      table.dropIf(key ->
+          key.use().encrypts()
+              && key.use().version().key().equals(current.key())
+              && key.use().version().number() < current.number());
       // Each data key that was used costs every reader a call, so one that is current stays.
       if (table.get(fresh.slot(), clock.nanoTime()) == null) {
         add(fresh);

@@ -181,16 +181,15 @@ final class LeaseWatch {
     var unused =
         source
             .generate(slot.key(), slot.context().array(), slot.maxAge())
-            .thenAccept(
-                granted -> {
-                  Arrays.fill(granted.material(), (byte) 0);
-                  synchronized (table) {
-                    if (!key.hasEnded(source.nanoTime())
-                        && granted.keyVersion().equals(key.use().version().name())) {
-                      key.lease(granted, sentNanos);
-                    }
-                  }
-                });
+            .thenAccept(granted -> {
+              Arrays.fill(granted.material(), (byte) 0);
+              synchronized (table) {
+                if (!key.hasEnded(source.nanoTime())
+                    && granted.keyVersion().equals(key.use().version().name())) {
+                  key.lease(granted, sentNanos);
+                }
+              }
+            });
   }
 
   /** One lease stands for all keys with the same use. The newest come first. */

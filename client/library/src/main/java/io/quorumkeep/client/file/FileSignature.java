@@ -27,18 +27,19 @@ record FileSignature(String keyVersion, String algorithm, String digest, byte[] 
           key:\\s+(\\S{1,300})\\s+\
           algorithm:\\s+(\\w{1,40})\\s+\
           sha256:\\s+([0-9a-f]{64})\\s+\
-          signature:\\s+([A-Za-z0-9+/=\\s]+)""");
+          signature:\\s+([A-Za-z0-9+/=\\s]+)\
+          """);
 
   /** The lines that are signed. */
   static String signedText(String keyVersion, String algorithm, String digest) {
     return String.format(
         Locale.ROOT,
         """
-    quorumkeep file signature 1
-    key: %s
-    algorithm: %s
-    sha256: %s
-    """,
+        quorumkeep file signature 1
+        key: %s
+        algorithm: %s
+        sha256: %s
+        """,
         keyVersion,
         algorithm,
         digest);

@@ -81,22 +81,20 @@ final class BatchedRetrieval {
             Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime())),
             route);
     var unused =
-        call.whenComplete(
-            (response, thrown) -> {
-              if (thrown == null) {
-                take(items, response);
-              } else if (thrown instanceof QuorumkeepException e) {
-                items.forEach(item -> refuse(item, e.failure(), e));
-                finish();
-              }
-            });
+        call.whenComplete((response, thrown) -> {
+          if (thrown == null) {
+            take(items, response);
+          } else if (thrown instanceof QuorumkeepException e) {
+            items.forEach(item -> refuse(item, e.failure(), e));
+            finish();
+          }
+        });
     var unusedToo =
-        result.whenComplete(
-            (results, thrown) -> {
-              if (result.isCancelled()) {
-                call.cancel(true);
-              }
-            });
+        result.whenComplete((results, thrown) -> {
+          if (result.isCancelled()) {
+            call.cancel(true);
+          }
+        });
   }
 
   private void take(List<Integer> items, BatchRetrieveKeysResponse response) {

@@ -31,14 +31,13 @@ final class CallQueue implements AutoCloseable {
     if (calls == MAX_CALLS || bytes + size > (long) MAX_MIB << 20) {
       return false;
     }
-    threads.execute(
-        () -> {
-          try {
-            call.run();
-          } finally {
-            release(size);
-          }
-        });
+    threads.execute(() -> {
+      try {
+        call.run();
+      } finally {
+        release(size);
+      }
+    });
     calls++;
     bytes += size;
     return true;

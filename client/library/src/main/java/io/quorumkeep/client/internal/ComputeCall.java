@@ -75,17 +75,16 @@ final class ComputeCall {
     var unused =
         connection
             .call(CryptoServiceGrpc.getComputeMethod(), request.build(), "", remaining, route)
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure == null) {
-                    take(places, response);
-                  } else if (rounds == 1) {
-                    done.completeExceptionally(failure);
-                  } else {
-                    // Keeps what succeeded. The other items have their errors of the last round.
-                    done.complete(List.of(results));
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              if (failure == null) {
+                take(places, response);
+              } else if (rounds == 1) {
+                done.completeExceptionally(failure);
+              } else {
+                // Keeps what succeeded. The other items have their errors of the last round.
+                done.complete(List.of(results));
+              }
+            });
   }
 
   private void take(List<Integer> places, ComputeResponse response) {

@@ -79,21 +79,19 @@ final class CryptoBatch {
     }
     var unused =
         ComputeCall.start(connection, context, next.stream().map(Pending::item).toList())
-            .whenComplete(
-                (results, failure) -> {
-                  // The timer keeps the stack flat when calls fail at once.
-                  if (isOutage(failure)
-                      || !connection.later(() -> caller.execute(this::sendNext), 0)) {
-                    abandon(notSent(failure));
-                  }
-                  for (int i = 0; i < next.size(); i++) {
-                    if (failure == null) {
-                      next.get(i).settle(results.get(i));
-                    } else {
-                      next.get(i).response().completeExceptionally(failure);
-                    }
-                  }
-                });
+            .whenComplete((results, failure) -> {
+              // The timer keeps the stack flat when calls fail at once.
+              if (isOutage(failure) || !connection.later(() -> caller.execute(this::sendNext), 0)) {
+                abandon(notSent(failure));
+              }
+              for (int i = 0; i < next.size(); i++) {
+                if (failure == null) {
+                  next.get(i).settle(results.get(i));
+                } else {
+                  next.get(i).response().completeExceptionally(failure);
+                }
+              }
+            });
   }
 
   /** Each further call would wait for its own deadline. */

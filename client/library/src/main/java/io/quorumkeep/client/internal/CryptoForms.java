@@ -109,12 +109,11 @@ public final class CryptoForms {
           batched == null ? UnaryCalls.compute(connection, context, method, copy) : batched;
       // A batch may still be sending a cancelled item, and zeros would be audited as a forgery.
       var unused =
-          call.whenComplete(
-              (response, failure) -> {
-                if (!call.isCancelled()) {
-                  Arrays.fill(bytes, (byte) 0);
-                }
-              });
+          call.whenComplete((response, failure) -> {
+            if (!call.isCancelled()) {
+              Arrays.fill(bytes, (byte) 0);
+            }
+          });
       return ResultHandoff.to(
           connection.callbacks(), call, response -> reader.apply(withReceipt(response)));
     }

@@ -46,14 +46,13 @@ public final class EnvelopeCalls implements DataKeySource {
             .build();
     return UnaryCalls.start(
             connection, context, CryptoServiceGrpc.getGenerateDataKeyMethod(), request)
-        .thenApply(
-            response ->
-                new Leased(
-                    response.getName(),
-                    move(response.getPlaintext()),
-                    response.getCiphertext().toByteArray(),
-                    response.getAuditSequence(),
-                    fromMessage(response.getLease())));
+        .thenApply(response ->
+            new Leased(
+                response.getName(),
+                move(response.getPlaintext()),
+                response.getCiphertext().toByteArray(),
+                response.getAuditSequence(),
+                fromMessage(response.getLease())));
   }
 
   @Override
@@ -107,18 +106,17 @@ public final class EnvelopeCalls implements DataKeySource {
     Route route = new Route();
     return connection
         .call(CryptoServiceGrpc.getCheckLeasesMethod(), request, "", deadline, route)
-        .handle(
-            (response, failure) -> {
-              if (failure != null) {
-                return route.wasRefused() ? UNCONFIRMED : NO_RESPONSE;
-              }
-              return response.getConfirmed()
-                  ? new Check(
-                      Outcome.CONFIRMED,
-                      Set.copyOf(response.getValidAuditSequencesList()),
-                      response.getRestoredClusterId())
-                  : UNCONFIRMED;
-            });
+        .handle((response, failure) -> {
+          if (failure != null) {
+            return route.wasRefused() ? UNCONFIRMED : NO_RESPONSE;
+          }
+          return response.getConfirmed()
+              ? new Check(
+                  Outcome.CONFIRMED,
+                  Set.copyOf(response.getValidAuditSequencesList()),
+                  response.getRestoredClusterId())
+              : UNCONFIRMED;
+        });
   }
 
   @Override

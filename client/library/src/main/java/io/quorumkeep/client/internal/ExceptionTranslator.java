@@ -159,10 +159,9 @@ final class ExceptionTranslator {
   /** Whether no request left the client, because a node was too busy for the connection. */
   static boolean isOfBusyNode(Throwable thrown) {
     return causes(thrown).stream()
-        .anyMatch(
-            cause ->
-                cause instanceof ConnectTimeoutException
-                    || cause instanceof SslHandshakeTimeoutException);
+        .anyMatch(cause ->
+            cause instanceof ConnectTimeoutException
+                || cause instanceof SslHandshakeTimeoutException);
   }
 
   /** The transport adds lines about its own parts. */

@@ -130,9 +130,8 @@ public final class HttpTransport extends Transport {
     Set<InetSocketAddress> all = new LinkedHashSet<>(given);
     members
         .discoveredInGivenDomains()
-        .forEach(
-            node ->
-                all.add(InetSocketAddress.createUnresolved(node.host(), given.get(0).getPort())));
+        .forEach(node ->
+            all.add(InetSocketAddress.createUnresolved(node.host(), given.get(0).getPort())));
     selector.setConnected(all, given, System.nanoTime());
   }
 

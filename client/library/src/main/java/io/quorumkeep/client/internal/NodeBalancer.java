@@ -119,12 +119,11 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
   private void replaceIfOnly(InetSocketAddress address) {
     helper
         .getSynchronizationContext()
-        .execute(
-            () -> {
-              if (mayReplace(System.nanoTime()) && readyAndGiven().equals(List.of(address))) {
-                openReplacements(Objects.requireNonNull(connections.get(address)));
-              }
-            });
+        .execute(() -> {
+          if (mayReplace(System.nanoTime()) && readyAndGiven().equals(List.of(address))) {
+            openReplacements(Objects.requireNonNull(connections.get(address)));
+          }
+        });
   }
 
   private boolean mayReplace(long now) {
@@ -273,14 +272,13 @@ final class NodeBalancer extends LoadBalancer implements NodeProbe.Listener {
 
     Picker(GrpcTransport owner) {
       this.owner = owner;
-      connections.forEach(
-          (address, connection) -> {
-            if (connection.isReady) {
-              ready.put(address, PickResult.withSubchannel(connection.subchannel));
-            } else if (connection.failure != null && connection.isGiven()) {
-              failures.add(connection.failure);
-            }
-          });
+      connections.forEach((address, connection) -> {
+        if (connection.isReady) {
+          ready.put(address, PickResult.withSubchannel(connection.subchannel));
+        } else if (connection.failure != null && connection.isGiven()) {
+          failures.add(connection.failure);
+        }
+      });
     }
 
     @Override

@@ -117,12 +117,11 @@ final class NodeListResolverProvider extends NameResolverProvider {
       FrameLogSuppressor.install();
       Listener2 told = listener;
       if (told != null && requested.getAndIncrement() == 0) {
-        lookups.execute(
-            () -> {
-              for (int due = requested.get(); due > 0; due = requested.addAndGet(-due)) {
-                lookUpAll(told);
-              }
-            });
+        lookups.execute(() -> {
+          for (int due = requested.get(); due > 0; due = requested.addAndGet(-due)) {
+            lookUpAll(told);
+          }
+        });
       }
     }
 
@@ -169,9 +168,8 @@ final class NodeListResolverProvider extends NameResolverProvider {
                 .build();
         resolved
             .getOrDefault(node, List.of())
-            .forEach(
-                address ->
-                    groups.putIfAbsent(address, new EquivalentAddressGroup(address, attributes)));
+            .forEach(address ->
+                groups.putIfAbsent(address, new EquivalentAddressGroup(address, attributes)));
       }
       return ResolutionResult.newBuilder()
           .setAddressesOrError(

@@ -41,14 +41,13 @@ final class NodeProbe implements StreamObserver<GetNodeStatusResponse> {
   /** Starts the probes that are due. They do not end with the call that this thread is serving. */
   static void startDue(NodeSelector selector, Channel channel, Listener listener) {
     for (NodeState node : selector.dueForProbe(System.nanoTime())) {
-      Context.ROOT.run(
-          () ->
-              ClusterServiceGrpc.newStub(channel)
-                  .withOption(TARGET, node)
-                  .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                  .getNodeStatus(
-                      GetNodeStatusRequest.getDefaultInstance(),
-                      new NodeProbe(selector, node, listener)));
+      Context.ROOT.run(() ->
+          ClusterServiceGrpc.newStub(channel)
+              .withOption(TARGET, node)
+              .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+              .getNodeStatus(
+                  GetNodeStatusRequest.getDefaultInstance(),
+                  new NodeProbe(selector, node, listener)));
     }
   }
 

@@ -52,22 +52,20 @@ public final class ResultHandoff {
       Executor executor, CompletableFuture<A> call, Function<A, T> translation) {
     CompletableFuture<T> handed = new CompletableFuture<>();
     var unused =
-        call.whenComplete(
-            (answer, failure) -> {
-              try {
-                executor.execute(() -> complete(handed, failure, () -> translation.apply(answer)));
-              } catch (RejectedExecutionException e) {
-                handed.completeExceptionally(e);
-                discard(answer);
-              }
-            });
+        call.whenComplete((answer, failure) -> {
+          try {
+            executor.execute(() -> complete(handed, failure, () -> translation.apply(answer)));
+          } catch (RejectedExecutionException e) {
+            handed.completeExceptionally(e);
+            discard(answer);
+          }
+        });
     var unusedToo =
-        handed.whenComplete(
-            (value, failure) -> {
-              if (handed.isCancelled()) {
-                call.cancel(true);
-              }
-            });
+        handed.whenComplete((value, failure) -> {
+          if (handed.isCancelled()) {
+            call.cancel(true);
+          }
+        });
     return handed;
   }
 

@@ -97,12 +97,11 @@ public final class TlsCredentials implements AutoCloseable {
     keys = renewable;
     use.accept(renewal.current());
     renewal.start(
-        use.andThen(
-            renewed -> {
-              if (!renewed.chain().equals(renewal.current().chain())) {
-                onRenewal.run();
-              }
-            }));
+        use.andThen(renewed -> {
+          if (!renewed.chain().equals(renewal.current().chain())) {
+            onRenewal.run();
+          }
+        }));
     watchers.add(renewal::close);
   }
 

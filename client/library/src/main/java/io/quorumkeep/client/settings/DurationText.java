@@ -35,9 +35,8 @@ public enum DurationText {
   private static final Pattern SUM =
       Pattern.compile(
           Stream.of(values())
-              .map(
-                  each ->
-                      "(?:(?<" + each.name() + ">[0-9]{1,18})\\s*(?:" + each.spellings + ")\\s*)?")
+              .map(each ->
+                  "(?:(?<" + each.name() + ">[0-9]{1,18})\\s*(?:" + each.spellings + ")\\s*)?")
               .collect(Collectors.joining("", "\\s*(?=[0-9])", "")));
 
   private final String suffix;

@@ -204,11 +204,10 @@ class QuorumkeepAdminTest {
   @Test
   void givenStreamingMethod_whenCalled_thenItIsRefused() {
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                admin.call(
-                    RetrievalServiceGrpc.getStreamRetrieveKeysMethod(),
-                    StreamRetrieveKeysRequest.getDefaultInstance()))
+        .isThrownBy(() ->
+            admin.call(
+                RetrievalServiceGrpc.getStreamRetrieveKeysMethod(),
+                StreamRetrieveKeysRequest.getDefaultInstance()))
         .withMessageContaining("StreamRetrieveKeys");
   }
 

@@ -251,18 +251,16 @@ public final class FakeNode implements AutoCloseable {
   private void unary(String method, Message request, StreamObserver<Message> observer) {
     requests.add(request);
     ((ServerCallStreamObserver<Message>) observer)
-        .setOnCancelHandler(
-            () -> {
-              cancellations.incrementAndGet();
-              cancelled.countDown();
-            });
+        .setOnCancelHandler(() -> {
+          cancellations.incrementAndGet();
+          cancelled.countDown();
+        });
     try {
       handle(method, request)
-          .ifPresent(
-              answer -> {
-                observer.onNext(answer);
-                observer.onCompleted();
-              });
+          .ifPresent(answer -> {
+            observer.onNext(answer);
+            observer.onCompleted();
+          });
     } catch (StatusRuntimeException refusal) {
       observer.onError(refusal);
     }

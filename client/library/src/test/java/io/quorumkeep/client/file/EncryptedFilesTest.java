@@ -162,10 +162,9 @@ class EncryptedFilesTest {
           }
         };
 
-    assertThatThrownBy(
-            () ->
-                files.encrypt(
-                    CARD, new ByteArrayInputStream(content(1_000 * SEGMENT)), full, bytes -> {}))
+    assertThatThrownBy(() ->
+            files.encrypt(
+                CARD, new ByteArrayInputStream(content(1_000 * SEGMENT)), full, bytes -> {}))
         .isInstanceOf(IOException.class)
         .hasMessage("No space left on device");
     assertThat(writes).hasValue(3);

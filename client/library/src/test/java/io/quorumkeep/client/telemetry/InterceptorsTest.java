@@ -130,13 +130,12 @@ class InterceptorsTest {
     }
 
     assertThat(meters.get("quorumkeep.client.calls").timers())
-        .extracting(
-            timer ->
-                timer.getId().getTag("method")
-                    + " "
-                    + timer.getId().getTag("outcome")
-                    + " "
-                    + timer.count())
+        .extracting(timer ->
+            timer.getId().getTag("method")
+                + " "
+                + timer.getId().getTag("outcome")
+                + " "
+                + timer.count())
         .containsExactlyInAnyOrder("Encrypt OK 2", "Decrypt NO_LEADER 1");
   }
 

@@ -178,13 +178,12 @@ final class AccessEvidence {
   /** By the schema, so that a new kind of condition is not left out. */
   private static String conditions(Grant grant) {
     return grant.getConditions().getAllFields().entrySet().stream()
-        .map(
-            field ->
-                field.getKey().getName()
-                    + ": "
-                    + (field.getValue() instanceof Timestamp time
-                        ? ReportTextFormatter.time(time, "")
-                        : field.getValue()))
+        .map(field ->
+            field.getKey().getName()
+                + ": "
+                + (field.getValue() instanceof Timestamp time
+                    ? ReportTextFormatter.time(time, "")
+                    : field.getValue()))
         .collect(Collectors.joining("; "));
   }
 

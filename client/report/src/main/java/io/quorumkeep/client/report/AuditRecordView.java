@@ -130,11 +130,10 @@ record AuditRecordView(AuditRecord record, @Nullable Instant resumed, @Nullable 
         .filter(detail -> !detail.getName().equals("method"))
         .filter(detail -> !detail.getName().equals(KeyExchange.DETAIL))
         .filter(detail -> !detail.getName().equals("scheduled") && !detail.getValue().isEmpty())
-        .map(
-            detail ->
-                detail.getName().equals("front")
-                    ? "via: " + via()
-                    : detail.getName() + ": " + ReportTextFormatter.value(detail.getValue()))
+        .map(detail ->
+            detail.getName().equals("front")
+                ? "via: " + via()
+                : detail.getName() + ": " + ReportTextFormatter.value(detail.getValue()))
         .collect(Collectors.joining("; "));
   }
 

@@ -173,15 +173,11 @@ final class ClusterInventory {
             Pages.of(
                     token -> admin.listKeys(request.setPageToken(token).build()),
                     ListKeysResponse::getNextPageToken)
-                .forEach(
-                    page ->
-                        IntStream.range(0, page.getKeysCount())
-                            .forEach(
-                                i ->
-                                    into.add(
-                                        () ->
-                                            new OverdueKey(
-                                                page.getKeys(i).getName(), page.getDates(i))))));
+                .forEach(page ->
+                    IntStream.range(0, page.getKeysCount())
+                        .forEach(i ->
+                            into.add(() ->
+                                new OverdueKey(page.getKeys(i).getName(), page.getDates(i))))));
   }
 
   /** How many keys of each algorithm are not destroyed, also beyond the lines of a table. */
@@ -255,9 +251,8 @@ final class ClusterInventory {
             Pages.of(
                     token -> admin.listKeptRecords(request.setPageToken(token).build()),
                     ListKeptRecordsResponse::getNextPageToken)
-                .forEach(
-                    page ->
-                        page.getRecordsList().stream().map(AuditRecordView::new).forEach(reader)));
+                .forEach(page ->
+                    page.getRecordsList().stream().map(AuditRecordView::new).forEach(reader)));
   }
 
   /** Whether the principal or the resource of a grant means this one. */
@@ -285,10 +280,9 @@ final class ClusterInventory {
       Pages.of(
               token -> admin.listKeys(request.setPageToken(token).build()),
               ListKeysResponse::getNextPageToken)
-          .forEach(
-              page ->
-                  IntStream.range(0, page.getKeysCount())
-                      .forEach(i -> add(page.getKeys(i), page.getDates(i), into)));
+          .forEach(page ->
+              IntStream.range(0, page.getKeysCount())
+                  .forEach(i -> add(page.getKeys(i), page.getDates(i), into)));
     } catch (QuorumkeepException.PermissionDenied e) {
       closedNamespaces.add(() -> namespace);
     }
@@ -297,11 +291,10 @@ final class ClusterInventory {
   private void add(Key key, KeyDates ofKey, TruncatedList<Key> into) {
     if (key.getState() != KeyState.KEY_STATE_DESTROYED) {
       livingKeys.merge(key.getAlgorithm(), 1L, Long::sum);
-      into.add(
-          () -> {
-            dates.put(key.getName(), ofKey);
-            return key;
-          });
+      into.add(() -> {
+        dates.put(key.getName(), ofKey);
+        return key;
+      });
       progress.accept("listed the keys up to " + key.getName());
     }
   }

@@ -46,11 +46,10 @@ public enum ComplianceStandard {
     return Stream.of(values())
         .filter(standard -> standard.id().equals(id))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the standard must be one of "
-                        + Stream.of(values()).map(ComplianceStandard::id).toList()));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the standard must be one of "
+                    + Stream.of(values()).map(ComplianceStandard::id).toList()));
   }
 
   public String id() {

@@ -26,15 +26,14 @@ final class CustodyEvidence {
     Map<String, AuditRecordView> latest = new TreeMap<>();
     TruncatedList<AuditRecordView> ofPeriod = section.sample();
     boolean read =
-        inventory.keptRecords(
-            fact -> {
-              if (fact.did("RECORD_ROOT_KEY")) {
-                latest.put(fact.record().getNode(), fact);
-                if (section.period().contains(fact.time())) {
-                  ofPeriod.add(() -> fact);
-                }
-              }
-            });
+        inventory.keptRecords(fact -> {
+          if (fact.did("RECORD_ROOT_KEY")) {
+            latest.put(fact.record().getNode(), fact);
+            if (section.period().contains(fact.time())) {
+              ofPeriod.add(() -> fact);
+            }
+          }
+        });
     TruncatedList<String> nodes = section.sample();
     (members.isEmpty() ? latest.keySet() : members).forEach(node -> nodes.add(() -> node));
     section.note(
@@ -73,17 +72,16 @@ final class CustodyEvidence {
     Map<String, AuditRecordView> accepted = new LinkedHashMap<>();
     Map<String, AuditRecordView> ended = new HashMap<>();
     boolean read =
-        inventory.keptRecords(
-            fact -> {
-              String acceptance = fact.detail("acceptance");
-              if (fact.did("ACCEPT_CUSTODY") && fact.time().isBefore(section.period().to())) {
-                accepted.put(Long.toString(fact.sequence()), fact);
-              } else if (fact.did("END_CUSTODY") && fact.time().isBefore(section.period().from())) {
-                accepted.remove(acceptance);
-              } else if (fact.did("END_CUSTODY") && accepted.containsKey(acceptance)) {
-                ended.putIfAbsent(acceptance, fact);
-              }
-            });
+        inventory.keptRecords(fact -> {
+          String acceptance = fact.detail("acceptance");
+          if (fact.did("ACCEPT_CUSTODY") && fact.time().isBefore(section.period().to())) {
+            accepted.put(Long.toString(fact.sequence()), fact);
+          } else if (fact.did("END_CUSTODY") && fact.time().isBefore(section.period().from())) {
+            accepted.remove(acceptance);
+          } else if (fact.did("END_CUSTODY") && accepted.containsKey(acceptance)) {
+            ended.putIfAbsent(acceptance, fact);
+          }
+        });
     TruncatedList<AuditRecordView> custodians = section.sample();
     accepted.values().forEach(fact -> custodians.add(() -> fact));
     section.note("Each row shows what the principal entered. This report does not verify it.");
@@ -110,12 +108,11 @@ final class CustodyEvidence {
   static void recovery(SectionBuilder section, ClusterInventory inventory) {
     TruncatedList<AuditRecordView> drills = section.sample();
     boolean read =
-        inventory.keptRecords(
-            fact -> {
-              if (fact.did("RECORD_DRILL") && section.period().contains(began(fact))) {
-                drills.add(() -> fact);
-              }
-            });
+        inventory.keptRecords(fact -> {
+          if (fact.did("RECORD_DRILL") && section.period().contains(began(fact))) {
+            drills.add(() -> fact);
+          }
+        });
     section.note("This report does not verify drills, or that a backup was finished.");
     section.table(
         "Drills",

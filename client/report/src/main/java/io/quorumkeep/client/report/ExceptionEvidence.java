@@ -31,15 +31,14 @@ final class ExceptionEvidence {
     this.inventory = inventory;
     this.overdue = inventory.overdue(MOST_OF_A_KIND);
     inventory.status().getMembersList().stream().map(Member::getNode).forEach(nodes::add);
-    inventory.keptRecords(
-        fact -> {
-          if (fact.did("RECORD_ROOT_KEY") && !fact.detail("providers").isEmpty()) {
-            AuditRecordView before = rootKeys.put(fact.record().getNode(), fact);
-            if (before != null && !fact.time().isBefore(period.from()) && !hasPassphrase(fact)) {
-              notePassphrase(before);
-            }
-          }
-        });
+    inventory.keptRecords(fact -> {
+      if (fact.did("RECORD_ROOT_KEY") && !fact.detail("providers").isEmpty()) {
+        AuditRecordView before = rootKeys.put(fact.record().getNode(), fact);
+        if (before != null && !fact.time().isBefore(period.from()) && !hasPassphrase(fact)) {
+          notePassphrase(before);
+        }
+      }
+    });
     new TreeSet<>(rootKeys.keySet()).stream().map(rootKeys::get).forEach(this::notePassphrase);
   }
 
@@ -75,17 +74,16 @@ final class ExceptionEvidence {
     trail
         .beginning()
         .filter(first -> first.time().isAfter(period.from()))
-        .ifPresent(
-            first ->
-                lines.add(
-                    Report.Line.of(
-                        List.of(1L),
-                        "No cluster",
-                        "The cluster began at "
-                            + first.when()
-                            + ", so it did not exist in "
-                            + (first.time().isBefore(period.to()) ? "the first part of " : "")
-                            + "the period.")));
+        .ifPresent(first ->
+            lines.add(
+                Report.Line.of(
+                    List.of(1L),
+                    "No cluster",
+                    "The cluster began at "
+                        + first.when()
+                        + ", so it did not exist in "
+                        + (first.time().isBefore(period.to()) ? "the first part of " : "")
+                        + "the period.")));
     add(
         lines,
         "Compromise",

@@ -110,9 +110,8 @@ final class IntegrityEvidence {
             "Signed checkpoint",
             trail
                 .checkpoint()
-                .map(
-                    signed ->
-                        "that of " + ReportTextFormatter.time(signed.time()) + " has the same hash")
+                .map(signed ->
+                    "that of " + ReportTextFormatter.time(signed.time()) + " has the same hash")
                 .orElse("not compared, because this report is not signed")));
   }
 

@@ -201,16 +201,15 @@ final class KeyEvidence {
         "Algorithm, Keys, Strength, Against a large quantum computer",
         () ->
             counts.entrySet().stream()
-                .map(
-                    count -> {
-                      String name = ReportTextFormatter.constant(count.getKey(), "KEY_ALGORITHM_");
-                      return Report.Line.of(
-                          created.getOrDefault(name, new RecordCount()).records(),
-                          name,
-                          count.getValue().toString(),
-                          AlgorithmFacts.strength(count.getKey()),
-                          AlgorithmFacts.againstQuantumComputers(count.getKey()));
-                    })
+                .map(count -> {
+                  String name = ReportTextFormatter.constant(count.getKey(), "KEY_ALGORITHM_");
+                  return Report.Line.of(
+                      created.getOrDefault(name, new RecordCount()).records(),
+                      name,
+                      count.getValue().toString(),
+                      AlgorithmFacts.strength(count.getKey()),
+                      AlgorithmFacts.againstQuantumComputers(count.getKey()));
+                })
                 .toList());
     section.incompleteIf(inventory.lacksKeys());
     section.tally(
@@ -226,10 +225,8 @@ final class KeyEvidence {
 
   private static String date(Optional<KeyVersion> version, Function<KeyVersion, Timestamp> field) {
     return version
-        .map(
-            known ->
-                ReportTextFormatter.time(
-                    field.apply(known), known.hasActivationTime() ? "no end" : ""))
+        .map(known ->
+            ReportTextFormatter.time(field.apply(known), known.hasActivationTime() ? "no end" : ""))
         .orElse(HIDDEN);
   }
 

@@ -50,12 +50,11 @@ final class KeyHistoryIndex {
     Set<String> seen = new HashSet<>();
     releases
         .getOrDefault(key, Map.of())
-        .forEach(
-            (holder, release) -> {
-              if ((version == 0 || holder.version() == version) && seen.add(holder.principal())) {
-                found.add(() -> release);
-              }
-            });
+        .forEach((holder, release) -> {
+          if ((version == 0 || holder.version() == version) && seen.add(holder.principal())) {
+            found.add(() -> release);
+          }
+        });
     return found;
   }
 

@@ -89,23 +89,21 @@ final class PdfReport implements ReportLayout {
   @Override
   public void heading(String text) {
     y -= 14;
-    draw(
-        () -> {
-          makeRoom(130);
-          block(text, 12.5f, /* bold= */ true, 0);
-          fill(0, MARGIN, y - 2, WIDTH, 0.7f);
-        });
+    draw(() -> {
+      makeRoom(130);
+      block(text, 12.5f, /* bold= */ true, 0);
+      fill(0, MARGIN, y - 2, WIDTH, 0.7f);
+    });
     y -= 3;
   }
 
   @Override
   public void subheading(String text) {
     y -= 8;
-    draw(
-        () -> {
-          makeRoom(65);
-          block(text, TEXT + 0.5f, /* bold= */ true, 0);
-        });
+    draw(() -> {
+      makeRoom(65);
+      block(text, TEXT + 0.5f, /* bold= */ true, 0);
+    });
     y -= 2;
   }
 
@@ -124,14 +122,13 @@ final class PdfReport implements ReportLayout {
   @Override
   public void table(List<String> headings, List<List<String>> rows) {
     float[] widths = widths(headings, rows);
-    draw(
-        () -> {
-          Drawing top = () -> headings(headings, widths);
-          top.run();
-          for (List<String> row : rows) {
-            row(wrap(row, widths), widths, top);
-          }
-        });
+    draw(() -> {
+      Drawing top = () -> headings(headings, widths);
+      top.run();
+      for (List<String> row : rows) {
+        row(wrap(row, widths), widths, top);
+      }
+    });
     y -= 3;
   }
 

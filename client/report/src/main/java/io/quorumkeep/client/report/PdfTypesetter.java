@@ -95,17 +95,16 @@ final class PdfTypesetter {
   private String drawable(String text) {
     StringBuilder out = new StringBuilder(text.length());
     text.codePoints()
-        .forEach(
-            one -> {
-              // PDFBox writes from left to right only.
-              if (Character.isBmpCodePoint(one)
-                  && Character.getDirectionality(one) != Character.DIRECTIONALITY_RIGHT_TO_LEFT
-                  && glyphs.getGlyphId(one) != 0) {
-                out.append((char) one);
-              } else {
-                out.append(ReportTextFormatter.codePoint(one));
-              }
-            });
+        .forEach(one -> {
+          // PDFBox writes from left to right only.
+          if (Character.isBmpCodePoint(one)
+              && Character.getDirectionality(one) != Character.DIRECTIONALITY_RIGHT_TO_LEFT
+              && glyphs.getGlyphId(one) != 0) {
+            out.append((char) one);
+          } else {
+            out.append(ReportTextFormatter.codePoint(one));
+          }
+        });
     return out.toString();
   }
 

@@ -27,12 +27,11 @@ public enum ReportFormat {
     return Stream.of(values())
         .filter(format -> format.name().equalsIgnoreCase(name.replace('-', '_')))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the report format must be html, pdf, json, csv or flat-csv, not \""
-                        + name
-                        + "\""));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the report format must be html, pdf, json, csv or flat-csv, not \""
+                    + name
+                    + "\""));
   }
 
   public String mediaType() {

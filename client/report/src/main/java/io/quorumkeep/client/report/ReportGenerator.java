@@ -161,13 +161,12 @@ public final class ReportGenerator {
       gaps.addAll(holdings.gaps());
       sections.stream()
           .filter(section -> section.tables().stream().anyMatch(table -> table.leftOut() > 0))
-          .map(
-              section ->
-                  "Under \""
-                      + section.title()
-                      + "\", lines are left out: a table has at most "
-                      + scope.maxLines()
-                      + ".")
+          .map(section ->
+              "Under \""
+                  + section.title()
+                  + "\", lines are left out: a table has at most "
+                  + scope.maxLines()
+                  + ".")
           .forEach(gaps::add);
       return new Report(
           scope.title(),

@@ -59,15 +59,12 @@ public interface ReportLayout {
     table(
         ComplianceRequirement.COLUMNS,
         report.requirements().stream()
-            .map(
-                each ->
-                    List.of(
-                        each.standard(),
-                        each.markedNumber(),
-                        each.subject(),
-                        each.sections().stream()
-                            .map(titles::get)
-                            .collect(Collectors.joining("; "))))
+            .map(each ->
+                List.of(
+                    each.standard(),
+                    each.markedNumber(),
+                    each.subject(),
+                    each.sections().stream().map(titles::get).collect(Collectors.joining("; "))))
             .toList());
     for (Report.Section section : report.sections()) {
       heading(titles.getOrDefault(section.id(), ""));

@@ -19,12 +19,11 @@ final class RetirementEvidence {
   static void retirement(SectionBuilder section, ClusterInventory inventory) {
     TruncatedList<ErasureCertificate> certificates = section.sample();
     boolean read =
-        inventory.certificates(
-            certificate -> {
-              if (section.period().contains(Times.instant(certificate.getCompleteTime()))) {
-                certificates.add(() -> certificate);
-              }
-            });
+        inventory.certificates(certificate -> {
+          if (section.period().contains(Times.instant(certificate.getCompleteTime()))) {
+            certificates.add(() -> certificate);
+          }
+        });
     Map<String, List<Long>> attested = new HashMap<>();
     certificates.kept().forEach(each -> attested.put(epoch(each), new ArrayList<>()));
     section.watch(

@@ -52,12 +52,11 @@ final class SectionBuilder {
 
   /** Shows a reader each such record that the cluster holds, also before and after the period. */
   void watch(Predicate<AuditRecordView> wanted, Consumer<AuditRecordView> reader) {
-    readers.add(
-        fact -> {
-          if (wanted.test(fact)) {
-            reader.accept(fact);
-          }
-        });
+    readers.add(fact -> {
+      if (wanted.test(fact)) {
+        reader.accept(fact);
+      }
+    });
   }
 
   /** Shows a reader each such record of the period. */
@@ -84,13 +83,12 @@ final class SectionBuilder {
    */
   <T> void table(
       String title, String columns, TruncatedList<T> items, Function<T, Report.Line> line) {
-    tables.add(
-        () ->
-            new Report.Table(
-                title,
-                List.of(columns.split(", ", -1)),
-                items.kept().stream().map(line).toList(),
-                items.leftOut()));
+    tables.add(() ->
+        new Report.Table(
+            title,
+            List.of(columns.split(", ", -1)),
+            items.kept().stream().map(line).toList(),
+            items.leftOut()));
   }
 
   /** A table whose few lines are known when the trail was read. */
@@ -105,16 +103,15 @@ final class SectionBuilder {
 
   void incompleteIf(BooleanSupplier incomplete) {
     Supplier<Report.Table> last = tables.remove(tables.size() - 1);
-    tables.add(
-        () -> {
-          Report.Table table = last.get();
-          return new Report.Table(
-              table.title(),
-              table.columns(),
-              table.lines(),
-              table.leftOut(),
-              table.incomplete() || incomplete.getAsBoolean());
-        });
+    tables.add(() -> {
+      Report.Table table = last.get();
+      return new Report.Table(
+          table.title(),
+          table.columns(),
+          table.lines(),
+          table.leftOut(),
+          table.incomplete() || incomplete.getAsBoolean());
+    });
   }
 
   <T> TruncatedList<T> sample() {

@@ -40,9 +40,8 @@ public final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     var unused =
         connection
             .closeFuture()
-            .addListener(
-                closed ->
-                    open.computeIfPresent(caller, (key, count) -> count > 1 ? count - 1 : null));
+            .addListener(closed ->
+                open.computeIfPresent(caller, (key, count) -> count > 1 ? count - 1 : null));
     context.fireChannelRead(connection);
   }
 }

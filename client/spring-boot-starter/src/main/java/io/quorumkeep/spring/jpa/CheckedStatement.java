@@ -111,16 +111,15 @@ final class CheckedStatement {
     }
     requireAlike(operand, values, Role.COMPARED);
     if (compared.add(cipher)) {
-      beforeEachExecution(
-          view -> {
-            view.requireFindable(cipher);
-            if (!cipher.hasOneForm(view)) {
-              throw cipher.refusal(
-                  "can only be looked up by a few thousand parameters"
-                      + " while its column key is replaced",
-                  "Repeat this when reEncrypt has finished");
-            }
-          });
+      beforeEachExecution(view -> {
+        view.requireFindable(cipher);
+        if (!cipher.hasOneForm(view)) {
+          throw cipher.refusal(
+              "can only be looked up by a few thousand parameters"
+                  + " while its column key is replaced",
+              "Repeat this when reEncrypt has finished");
+        }
+      });
     }
   }
 
@@ -165,21 +164,19 @@ final class CheckedStatement {
     List<JdbcParameterBinder> original = List.copyOf(binders);
     Set<Object> bound = Collections.newSetFromMap(new IdentityHashMap<>());
     bound.addAll(original);
-    uses.forEach(
-        (parameter, use) -> {
-          // Where Hibernate inlines a value, it uses the type that it has inferred.
-          StoredValues declared = SqlTree.declaredBy((Expression) parameter);
-          StoredValues values = use.values();
-          if (!bound.contains(parameter)
-              && use.role() != Role.PRESENCE
-              && (values == null ? declared != null : !values.isAlike(declared))) {
-            throw sharedParameter(values != null ? values : Objects.requireNonNull(declared));
-          }
-        });
+    uses.forEach((parameter, use) -> {
+      // Where Hibernate inlines a value, it uses the type that it has inferred.
+      StoredValues declared = SqlTree.declaredBy((Expression) parameter);
+      StoredValues values = use.values();
+      if (!bound.contains(parameter)
+          && use.role() != Role.PRESENCE
+          && (values == null ? declared != null : !values.isAlike(declared))) {
+        throw sharedParameter(values != null ? values : Objects.requireNonNull(declared));
+      }
+    });
     binders.clear();
-    binders.add(
-        (statement, first, bindings, context) ->
-            new Execution(statement, bindings, context).bindAll(original, first));
+    binders.add((statement, first, bindings, context) ->
+        new Execution(statement, bindings, context).bindAll(original, first));
     while (binders.size() < original.size()) {
       binders.add((statement, index, bindings, context) -> {});
     }

@@ -144,13 +144,12 @@ final class ColumnKey {
     synchronized (opened) {
       opened.put(generation, kept);
     }
-    WIPER.execute(
-        () -> {
-          synchronized (opened) {
-            opened.remove(generation, kept);
-            Arrays.fill(kept.value(), (byte) 0);
-          }
-        });
+    WIPER.execute(() -> {
+      synchronized (opened) {
+        opened.remove(generation, kept);
+        Arrays.fill(kept.value(), (byte) 0);
+      }
+    });
     return key;
   }
 

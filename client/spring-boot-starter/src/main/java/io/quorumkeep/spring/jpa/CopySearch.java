@@ -59,10 +59,9 @@ record CopySearch(EncryptedColumn column, KeyView view) {
         }
       }
     }
-    found.removeIf(
-        table ->
-            table.schema().matches("(?i)pg_catalog|information_schema")
-                || (!isOfTenant(table) && isOfEntity(table)));
+    found.removeIf(table ->
+        table.schema().matches("(?i)pg_catalog|information_schema")
+            || (!isOfTenant(table) && isOfEntity(table)));
     return found;
   }
 
@@ -72,10 +71,9 @@ record CopySearch(EncryptedColumn column, KeyView view) {
 
   private boolean isOfEntity(TableName table) {
     return view.unit().columns().stream()
-        .anyMatch(
-            each ->
-                each.table().inCatalog().equals(table.table())
-                    && each.column().equals(column.column()));
+        .anyMatch(each ->
+            each.table().inCatalog().equals(table.table())
+                && each.column().equals(column.column()));
   }
 
   /** Empty only if all rows were read, and none has a value of the column. */

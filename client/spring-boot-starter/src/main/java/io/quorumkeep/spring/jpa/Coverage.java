@@ -57,11 +57,10 @@ final class Coverage {
     boolean hasTenants = Store.tenantConnections(unit) != null;
     for (KeyTables.Location written : unit.keyTables().written()) {
       if (locations.stream()
-          .noneMatch(
-              each ->
-                  (hasTenants && scope.sources() == null)
-                      ? each.equals(written)
-                      : each.url().equals(written.url()))) {
+          .noneMatch(each ->
+              (hasTenants && scope.sources() == null)
+                  ? each.equals(written)
+                  : each.url().equals(written.url()))) {
         gap(
             "this instance has written to "
                 + written
@@ -70,14 +69,13 @@ final class Coverage {
     }
     Set<String> searched = new HashSet<>();
     for (Store store : stores.keySet()) {
-      store.run(
-          view -> {
-            if (searched.add(TableName.databaseOf(view.connection()))) {
-              for (EncryptedColumn column : columns) {
-                findCopies(column, view);
-              }
-            }
-          });
+      store.run(view -> {
+        if (searched.add(TableName.databaseOf(view.connection()))) {
+          for (EncryptedColumn column : columns) {
+            findCopies(column, view);
+          }
+        }
+      });
     }
   }
 

@@ -45,13 +45,12 @@ final class HistoryCheck {
   static boolean isOfCollection(PersistentClass history) {
     return history.getIdentifier() instanceof Component id
         && id.getProperties().stream()
-            .anyMatch(
-                each ->
-                    each.getValue() instanceof BasicValue
-                        && each.getType()
-                            .getReturnedClass()
-                            .getName()
-                            .equals("org.hibernate.envers.RevisionType"));
+            .anyMatch(each ->
+                each.getValue() instanceof BasicValue
+                    && each.getType()
+                        .getReturnedClass()
+                        .getName()
+                        .equals("org.hibernate.envers.RevisionType"));
   }
 
   /** Envers adds a prefix and a suffix to a name. The history of a collection can have any name. */

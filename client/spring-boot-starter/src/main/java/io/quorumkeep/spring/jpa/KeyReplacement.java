@@ -51,43 +51,38 @@ final class KeyReplacement {
     // Tenants take their copy of a legacy key before the default database retires it.
     coverage
         .stores()
-        .forEach(
-            (store, columns) ->
-                store.run(
-                    view -> {
-                      for (EncryptedColumn column : columns) {
-                        if (column.values() instanceof AttributeCipher cipher
-                            && cipher.isSearchable()) {
-                          view.ringOrCreate(cipher, cipher.key());
-                        }
-                      }
-                      for (AttributeCipher cipher : ciphers.values()) {
-                        rewrap(cipher, view);
-                      }
-                    }));
-    eachRing(
-        (cipher, table, ring, view) -> {
-          if (ring.phase() == Phase.SINGLE
-              && isDue(cipher, ring.written())
-              && obstacle(cipher, ring).isEmpty()) {
-            // If the old key cannot be opened, this fails before anything changes.
-            cipher.key().encrypt(ring.written(), new byte[0]);
-            table.replace(
-                cipher.binding(),
-                ring,
-                new KeyRing(Phase.NEXT, List.of(ring.written(), cipher.key().generate())));
-          }
-        });
+        .forEach((store, columns) ->
+            store.run(view -> {
+              for (EncryptedColumn column : columns) {
+                if (column.values() instanceof AttributeCipher cipher && cipher.isSearchable()) {
+                  view.ringOrCreate(cipher, cipher.key());
+                }
+              }
+              for (AttributeCipher cipher : ciphers.values()) {
+                rewrap(cipher, view);
+              }
+            }));
+    eachRing((cipher, table, ring, view) -> {
+      if (ring.phase() == Phase.SINGLE
+          && isDue(cipher, ring.written())
+          && obstacle(cipher, ring).isEmpty()) {
+        // If the old key cannot be opened, this fails before anything changes.
+        cipher.key().encrypt(ring.written(), new byte[0]);
+        table.replace(
+            cipher.binding(),
+            ring,
+            new KeyRing(Phase.NEXT, List.of(ring.written(), cipher.key().generate())));
+      }
+    });
     Set<List<String>> announced = awaitKnown(Phase.NEXT);
-    eachRing(
-        (cipher, table, ring, view) -> {
-          if (ring.phase() == Phase.NEXT && announced.contains(ring.ids())) {
-            table.replace(
-                cipher.binding(),
-                ring,
-                new KeyRing(Phase.PREVIOUS, List.of(ring.other(), ring.written())));
-          }
-        });
+    eachRing((cipher, table, ring, view) -> {
+      if (ring.phase() == Phase.NEXT && announced.contains(ring.ids())) {
+        table.replace(
+            cipher.binding(),
+            ring,
+            new KeyRing(Phase.PREVIOUS, List.of(ring.other(), ring.written())));
+      }
+    });
     drained.addAll(awaitKnown(Phase.PREVIOUS));
   }
 
@@ -144,75 +139,68 @@ final class KeyReplacement {
   /** Returns the rings in this phase that every open transaction knows of. */
   private Set<List<String>> awaitKnown(Phase phase) {
     Set<List<String>> known = new HashSet<>();
-    eachRing(
-        (cipher, table, ring, view) -> {
-          if (ring.phase() == phase) {
-            known.add(ring.ids());
-          }
-        });
+    eachRing((cipher, table, ring, view) -> {
+      if (ring.phase() == phase) {
+        known.add(ring.ids());
+      }
+    });
     if (!known.isEmpty()) {
       OpenTransactions.pause(KeyView.MAX_AGE.multipliedBy(2));
-      eachRing(
-          (cipher, table, ring, view) -> {
-            if (known.contains(ring.ids())) {
-              OpenTransactions.awaitReaders(view, table.name())
-                  .ifPresent(
-                      reason -> {
-                        known.clear();
-                        tally.gap(cipher.attribute(), reason);
-                      });
-            }
-          });
+      eachRing((cipher, table, ring, view) -> {
+        if (known.contains(ring.ids())) {
+          OpenTransactions.awaitReaders(view, table.name())
+              .ifPresent(reason -> {
+                known.clear();
+                tally.gap(cipher.attribute(), reason);
+              });
+        }
+      });
     }
     return known;
   }
 
   /** {@code isInUse} takes a binding and a generation, and is from a count after {@link #begin}. */
   void retire(BiPredicate<String, String> isInUse) {
-    eachRing(
-        (cipher, table, ring, view) -> {
-          if (coverage.isComplete()
-              && drained.contains(ring.ids())
-              && !isInUse.test(cipher.binding(), ring.other().id())) {
-            table.insert(
-                KeyTable.retired(cipher.binding(), ring.other().id()), KeyRing.of(ring.other()));
-            table.replace(cipher.binding(), ring, KeyRing.of(ring.written()));
-          }
-        });
+    eachRing((cipher, table, ring, view) -> {
+      if (coverage.isComplete()
+          && drained.contains(ring.ids())
+          && !isInUse.test(cipher.binding(), ring.other().id())) {
+        table.insert(
+            KeyTable.retired(cipher.binding(), ring.other().id()), KeyRing.of(ring.other()));
+        table.replace(cipher.binding(), ring, KeyRing.of(ring.written()));
+      }
+    });
   }
 
   /** Lists the versions that the keys need, and each key that an unlisted version could open. */
   void report() {
-    eachRing(
-        (cipher, table, ring, view) -> {
-          for (ColumnKey key : cipher.keys()) {
-            view.live(key).forEach(each -> tally.needs(each.version(), 0));
-          }
-          if (ring.phase() != Phase.SINGLE) {
-            tally.gap(
-                cipher.attribute(),
-                "the replacement of its column key has not ended. Call reEncrypt");
-          } else if (ring.written().mayPredateItsVersion() && !cipher.writesPlaintext()) {
-            tally.gap(
-                cipher.attribute(),
-                "an earlier key version may open its column key. "
-                    + obstacle(cipher, ring).orElse("Call reEncrypt"));
-          }
-        });
+    eachRing((cipher, table, ring, view) -> {
+      for (ColumnKey key : cipher.keys()) {
+        view.live(key).forEach(each -> tally.needs(each.version(), 0));
+      }
+      if (ring.phase() != Phase.SINGLE) {
+        tally.gap(
+            cipher.attribute(), "the replacement of its column key has not ended. Call reEncrypt");
+      } else if (ring.written().mayPredateItsVersion() && !cipher.writesPlaintext()) {
+        tally.gap(
+            cipher.attribute(),
+            "an earlier key version may open its column key. "
+                + obstacle(cipher, ring).orElse("Call reEncrypt"));
+      }
+    });
   }
 
   private void eachRing(Step step) {
     for (Store store : coverage.stores().keySet()) {
-      store.run(
-          view -> {
-            for (AttributeCipher cipher : ciphers.values()) {
-              KeyTable table = cipher.isSearchable() ? view.table() : null;
-              KeyRing ring = table == null ? null : table.select(cipher.binding());
-              if (table != null && ring != null) {
-                step.run(cipher, table, ring, view);
-              }
-            }
-          });
+      store.run(view -> {
+        for (AttributeCipher cipher : ciphers.values()) {
+          KeyTable table = cipher.isSearchable() ? view.table() : null;
+          KeyRing ring = table == null ? null : table.select(cipher.binding());
+          if (table != null && ring != null) {
+            step.run(cipher, table, ring, view);
+          }
+        }
+      });
     }
   }
 }

@@ -124,15 +124,14 @@ final class KeyTables {
     if (table != null) {
       table
           .select(List.of(binding, KeyTable.retired(binding, Generation.LEGACY)), "")
-          .forEach(
-              (row, ring) -> {
-                for (Generation each : ring.generations()) {
-                  if (each.isLegacy()) {
-                    boolean isWritten = row.equals(binding) && ring.phase() == KeyRing.Phase.SINGLE;
-                    legacy.put(binding, new Legacy(each, isWritten, System.nanoTime()));
-                  }
-                }
-              });
+          .forEach((row, ring) -> {
+            for (Generation each : ring.generations()) {
+              if (each.isLegacy()) {
+                boolean isWritten = row.equals(binding) && ring.phase() == KeyRing.Phase.SINGLE;
+                legacy.put(binding, new Legacy(each, isWritten, System.nanoTime()));
+              }
+            }
+          });
     }
   }
 

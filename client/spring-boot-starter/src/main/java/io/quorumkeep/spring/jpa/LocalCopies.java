@@ -67,10 +67,8 @@ final class LocalCopies implements MutabilityPlan<Object> {
         converters().stream().filter(each -> each.takes(value)).toList();
     for (EncryptingConverter<?> one : all) {
       if (all.stream()
-          .allMatch(
-              other ->
-                  other.getClass() == one.getClass()
-                      || other.encodesAlike(value, one.copy(value)))) {
+          .allMatch(other ->
+              other.getClass() == one.getClass() || other.encodesAlike(value, one.copy(value)))) {
         return one;
       }
     }

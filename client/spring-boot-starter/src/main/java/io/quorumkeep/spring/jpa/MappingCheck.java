@@ -345,12 +345,11 @@ final class MappingCheck {
         String name = ((Member) member).getName().toLowerCase(Locale.ROOT);
         if (member.isAnnotationPresent(Encrypted.class)
             && properties.stream()
-                .noneMatch(
-                    property ->
-                        name.matches(
-                                "(get|is)?"
-                                    + Pattern.quote(property.getName().toLowerCase(Locale.ROOT)))
-                            && isEncrypted(property))) {
+                .noneMatch(property ->
+                    name.matches(
+                            "(get|is)?"
+                                + Pattern.quote(property.getName().toLowerCase(Locale.ROOT)))
+                        && isEncrypted(property))) {
           throw refusal(
               each.getName() + "." + ((Member) member).getName(),
               "would be stored as plaintext",

@@ -202,23 +202,21 @@ final class PersistenceUnit {
   List<EncryptedColumn> columnsOf(Class<?> entity) {
     List<EncryptedColumn> own =
         columns.stream()
-            .filter(
-                column -> {
-                  Class<?> owner = classOf(column);
-                  return owner.isAssignableFrom(entity) || entity.isAssignableFrom(owner);
-                })
+            .filter(column -> {
+              Class<?> owner = classOf(column);
+              return owner.isAssignableFrom(entity) || entity.isAssignableFrom(owner);
+            })
             .toList();
     Set<List<Object>> seen = new HashSet<>();
     return columns.stream()
         .filter(
             column -> own.stream().anyMatch(each -> each.equals(column) || goesWith(each, column)))
-        .filter(
-            column ->
-                seen.add(
-                    List.of(
-                        column.table().name(),
-                        column.column(),
-                        String.valueOf(column.access().rows()))))
+        .filter(column ->
+            seen.add(
+                List.of(
+                    column.table().name(),
+                    column.column(),
+                    String.valueOf(column.access().rows()))))
         .toList();
   }
 

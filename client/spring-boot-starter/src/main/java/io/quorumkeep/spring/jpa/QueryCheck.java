@@ -116,12 +116,11 @@ final class QueryCheck {
     } else {
       insert
           .getValuesList()
-          .forEach(
-              values ->
-                  assign(
-                      insert.getTargetColumns(),
-                      expressions.ofAll(values, values.getExpressions()),
-                      /* hasSubquery= */ true));
+          .forEach(values ->
+              assign(
+                  insert.getTargetColumns(),
+                  expressions.ofAll(values, values.getExpressions()),
+                  /* hasSubquery= */ true));
     }
     Set<String> given = namesOf(insert.getTargetColumns());
     for (EncryptedColumn column : columnsOf(insert)) {
@@ -151,17 +150,16 @@ final class QueryCheck {
       if (column.values() instanceof AttributeCipher cipher
           && cipher.allowsLookups()
           && !assigned.contains(Sql.bare(column.column()))) {
-        rules.beforeEachExecution(
-            view -> {
-              if (!cipher.hasOneForm(view)
-                  && !Collections.disjoint(
-                      assigned, unit.uniqueIndexes().columnsWith(column, view.connection()))) {
-                throw cipher.refusal(
-                    "is being rewritten, so its unique index could"
-                        + " miss a duplicate of this statement",
-                    "Change the entities");
-              }
-            });
+        rules.beforeEachExecution(view -> {
+          if (!cipher.hasOneForm(view)
+              && !Collections.disjoint(
+                  assigned, unit.uniqueIndexes().columnsWith(column, view.connection()))) {
+            throw cipher.refusal(
+                "is being rewritten, so its unique index could"
+                    + " miss a duplicate of this statement",
+                "Change the entities");
+          }
+        });
       }
     }
   }
@@ -268,12 +266,11 @@ final class QueryCheck {
 
   static List<Operand> merged(List<List<Operand>> rows) {
     return IntStream.range(0, rows.stream().mapToInt(List::size).max().orElse(0))
-        .mapToObj(
-            i ->
-                rows.stream()
-                    .filter(row -> i < row.size())
-                    .map(row -> row.get(i))
-                    .reduce(Operand.NULL, Operand::or))
+        .mapToObj(i ->
+            rows.stream()
+                .filter(row -> i < row.size())
+                .map(row -> row.get(i))
+                .reduce(Operand.NULL, Operand::or))
         .toList();
   }
 

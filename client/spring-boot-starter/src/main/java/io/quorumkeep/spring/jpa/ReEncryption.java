@@ -56,18 +56,13 @@ final class ReEncryption {
     }
     coverage
         .stores()
-        .forEach(
-            (store, found) ->
-                found.forEach(
-                    column ->
-                        store.run(
-                            view ->
-                                count(
-                                    column,
-                                    view,
-                                    coverage.stores().size() == 1
-                                        ? ""
-                                        : "in " + store.name() + ": "))));
+        .forEach((store, found) ->
+            found.forEach(column ->
+                store.run(view ->
+                    count(
+                        column,
+                        view,
+                        coverage.stores().size() == 1 ? "" : "in " + store.name() + ": "))));
     keys.retire((binding, id) -> generationsInUse.contains(List.of(binding, id)));
     keys.report();
   }

@@ -122,10 +122,9 @@ final class RowIdentity {
       Column key = new Column(column.alias(), name);
       OptionalInt position =
           IntStream.range(0, row.size())
-              .filter(
-                  i ->
-                      key.equals(row.get(i).column())
-                          || sameRow.getOrDefault(key, key).equals(row.get(i).column()))
+              .filter(i ->
+                  key.equals(row.get(i).column())
+                      || sameRow.getOrDefault(key, key).equals(row.get(i).column()))
               .findFirst();
       if (position.isEmpty()) {
         return null;

@@ -68,14 +68,13 @@ final class SharedColumns {
 
   private static Stream<BasicValue> writtenValues(List<Property> properties) {
     return properties.stream()
-        .flatMap(
-            each -> {
-              if (each.getValue() instanceof Component component) {
-                return writtenValues(component.getProperties());
-              }
-              return each.getValue() instanceof BasicValue basic && each.isInsertable()
-                  ? Stream.of(basic)
-                  : Stream.empty();
-            });
+        .flatMap(each -> {
+          if (each.getValue() instanceof Component component) {
+            return writtenValues(component.getProperties());
+          }
+          return each.getValue() instanceof BasicValue basic && each.isInsertable()
+              ? Stream.of(basic)
+              : Stream.empty();
+        });
   }
 }

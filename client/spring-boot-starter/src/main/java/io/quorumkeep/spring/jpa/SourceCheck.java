@@ -68,11 +68,10 @@ final class SourceCheck {
       if (common.isRecursive()) {
         List<Operand> assumed =
             columns.stream()
-                .map(
-                    each ->
-                        Operand.of(
-                            new Column("", each.getColumnExpression()),
-                            EncryptedColumn.valuesOf(each.getJdbcMapping())))
+                .map(each ->
+                    Operand.of(
+                        new Column("", each.getColumnExpression()),
+                        EncryptedColumn.valuesOf(each.getJdbcMapping())))
                 .toList();
         commonTables.put(
             common.getCteTable().getTableExpression(),
@@ -175,11 +174,10 @@ final class SourceCheck {
       mapped =
           table instanceof UnionTableReference
               ? unit.tables().values().stream()
-                  .filter(
-                      each ->
-                          named
-                              .getTableExpression()
-                              .matches("(?s)(.* )?" + Pattern.quote(each.name()) + "([ )].*)?"))
+                  .filter(each ->
+                      named
+                          .getTableExpression()
+                          .matches("(?s)(.* )?" + Pattern.quote(each.name()) + "([ )].*)?"))
                   .toList()
               : Stream.ofNullable(unit.tables().get(named.getTableExpression())).toList();
     } else if (table instanceof QueryPartTableReference query) {
@@ -246,22 +244,21 @@ final class SourceCheck {
 
   /** SQL from a mapping may only test an encrypted column of its own entity for null. */
   void fragment(String sql) {
-    tablesByAlias.forEach(
-        (alias, tables) -> {
-          for (EncryptedColumn column : unit.columns()) {
-            if (tables.contains(column.table())
-                && Pattern.compile(
-                        "\\b"
-                            + Pattern.quote(Sql.bare(alias + "." + column.column()))
-                            + "\\b(?!\\s+is\\s+(not\\s+)?null)")
-                    .matcher(Sql.bare(sql))
-                    .find()) {
-              throw MappingCheck.refusal(
-                  column.attribute(),
-                  "is in a @Formula, @SQLRestriction or @Filter, which would see its ciphertext",
-                  "Use a query with a parameter, or do that in Java");
-            }
-          }
-        });
+    tablesByAlias.forEach((alias, tables) -> {
+      for (EncryptedColumn column : unit.columns()) {
+        if (tables.contains(column.table())
+            && Pattern.compile(
+                    "\\b"
+                        + Pattern.quote(Sql.bare(alias + "." + column.column()))
+                        + "\\b(?!\\s+is\\s+(not\\s+)?null)")
+                .matcher(Sql.bare(sql))
+                .find()) {
+          throw MappingCheck.refusal(
+              column.attribute(),
+              "is in a @Formula, @SQLRestriction or @Filter, which would see its ciphertext",
+              "Use a query with a parameter, or do that in Java");
+        }
+      }
+    });
   }
 }

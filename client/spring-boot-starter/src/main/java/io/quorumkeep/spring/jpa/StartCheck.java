@@ -43,14 +43,13 @@ final class StartCheck {
   private static void run(Store store, boolean isRequired) {
     AtomicBoolean isConnected = new AtomicBoolean();
     try {
-      store.run(
-          view -> {
-            isConnected.set(true);
-            if (store.tenant() == null) {
-              store.unit().keyTables().start(view.connection());
-            }
-            new StartCheck(view).checkAll();
-          });
+      store.run(view -> {
+        isConnected.set(true);
+        if (store.tenant() == null) {
+          store.unit().keyTables().start(view.connection());
+        }
+        new StartCheck(view).checkAll();
+      });
     } catch (RuntimeException e) {
       if (isRequired || isConnected.get()) {
         throw e;

@@ -46,14 +46,13 @@ record Store(
     return pool == null
         ? List.of()
         : tenants.stream()
-            .map(
-                tenant ->
-                    new Store(
-                        unit,
-                        "the tenant " + tenant,
-                        tenant,
-                        () -> pool.getConnection(tenant),
-                        used -> pool.releaseConnection(tenant, used)))
+            .map(tenant ->
+                new Store(
+                    unit,
+                    "the tenant " + tenant,
+                    tenant,
+                    () -> pool.getConnection(tenant),
+                    used -> pool.releaseConnection(tenant, used)))
             .toList();
   }
 

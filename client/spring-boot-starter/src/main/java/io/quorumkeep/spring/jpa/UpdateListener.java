@@ -101,15 +101,14 @@ record UpdateListener(PersistenceUnit unit)
 
   private List<EncryptedColumn> columnsOf(EntityPersister entity) {
     return unit.columns().stream()
-        .filter(
-            column ->
-                column.use() == EncryptedColumn.Use.ATTRIBUTE
-                    && column.values() instanceof AttributeCipher cipher
-                    && cipher.allowsLookups()
-                    && unit.factory()
-                        .getMappingMetamodel()
-                        .getEntityDescriptor(column.entity())
-                        .isSubclassEntityName(entity.getEntityName()))
+        .filter(column ->
+            column.use() == EncryptedColumn.Use.ATTRIBUTE
+                && column.values() instanceof AttributeCipher cipher
+                && cipher.allowsLookups()
+                && unit.factory()
+                    .getMappingMetamodel()
+                    .getEntityDescriptor(column.entity())
+                    .isSubclassEntityName(entity.getEntityName()))
         .toList();
   }
 

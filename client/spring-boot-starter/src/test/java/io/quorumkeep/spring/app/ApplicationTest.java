@@ -134,11 +134,10 @@ class ApplicationTest {
 
   private static void save(List<Card> cards) {
     var unused =
-        inTransaction(
-            entities -> {
-              cards.forEach(entities::persist);
-              return cards;
-            });
+        inTransaction(entities -> {
+          cards.forEach(entities::persist);
+          return cards;
+        });
   }
 
   private static Card find(long id) {
@@ -186,11 +185,10 @@ class ApplicationTest {
     save(IntStream.range(1_000, 11_000).mapToObj(id -> card(id, "number " + id, null)).toList());
 
     List<Card> cards =
-        inTransaction(
-            entities ->
-                entities
-                    .createQuery("select c from Card c where c.id >= 1000", Card.class)
-                    .getResultList());
+        inTransaction(entities ->
+            entities
+                .createQuery("select c from Card c where c.id >= 1000", Card.class)
+                .getResultList());
 
     assertThat(cards).hasSize(10_000).allMatch(card -> ("number " + card.id).equals(card.number));
     // If a busy node confirms no lease for about a second, the client fetches its keys again.
@@ -214,10 +212,9 @@ class ApplicationTest {
     node.revokeKey("pay/note");
 
     await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> find(2))
-                    .hasStackTraceContaining("QuorumkeepException$FailedPrecondition"));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> find(2))
+                .hasStackTraceContaining("QuorumkeepException$FailedPrecondition"));
     assertThat(find(3).number).isEqualTo(NUMBER);
   }
 
@@ -228,14 +225,12 @@ class ApplicationTest {
     save(List.of(card));
     Function<String, List<Long>> by =
         attribute ->
-            inTransaction(
-                entities ->
-                    entities
-                        .createQuery(
-                            "select c.id from Card c where c." + attribute + " = :value",
-                            Long.class)
-                        .setParameter("value", "Ann")
-                        .getResultList());
+            inTransaction(entities ->
+                entities
+                    .createQuery(
+                        "select c.id from Card c where c." + attribute + " = :value", Long.class)
+                    .setParameter("value", "Ann")
+                    .getResultList());
 
     assertThat(by.apply("holder")).containsExactly(5L);
     assertThatThrownBy(() -> by.apply("number"))

@@ -36,29 +36,24 @@ class ColumnBench {
       Map<String, IntConsumer> released = workloads(shop, Build.RELEASED);
       Map<String, List<double[]>> rates = new LinkedHashMap<>();
       for (int round = 0; round < WARM_UP_ROUNDS + ROUNDS; round++) {
-        current.forEach(
-            (name, work) ->
-                rates
-                    .computeIfAbsent(name, same -> new ArrayList<>())
-                    .add(
-                        new double[] {
-                          rate(work), rate(Objects.requireNonNull(released.get(name)))
-                        }));
+        current.forEach((name, work) ->
+            rates
+                .computeIfAbsent(name, same -> new ArrayList<>())
+                .add(new double[] {rate(work), rate(Objects.requireNonNull(released.get(name)))}));
       }
-      rates.forEach(
-          (name, all) -> {
-            List<double[]> measured = all.subList(WARM_UP_ROUNDS, all.size());
-            measured.sort(Comparator.comparingDouble(pair -> pair[0] / pair[1]));
-            double[] ratios = measured.stream().mapToDouble(pair -> pair[0] / pair[1]).toArray();
-            System.out.printf(
-                Locale.ROOT,
-                "%s: %.0f/s, %.2f (%.2f to %.2f) of release 0.4%n",
-                name,
-                measured.get(ROUNDS / 2)[0],
-                ratios[ROUNDS / 2],
-                ratios[0],
-                ratios[ROUNDS - 1]);
-          });
+      rates.forEach((name, all) -> {
+        List<double[]> measured = all.subList(WARM_UP_ROUNDS, all.size());
+        measured.sort(Comparator.comparingDouble(pair -> pair[0] / pair[1]));
+        double[] ratios = measured.stream().mapToDouble(pair -> pair[0] / pair[1]).toArray();
+        System.out.printf(
+            Locale.ROOT,
+            "%s: %.0f/s, %.2f (%.2f to %.2f) of release 0.4%n",
+            name,
+            measured.get(ROUNDS / 2)[0],
+            ratios[ROUNDS / 2],
+            ratios[0],
+            ratios[ROUNDS - 1]);
+      });
     }
   }
 
@@ -74,12 +69,11 @@ class ColumnBench {
     instance.sql("analyze");
     Function<String, List<?>> lookUp =
         email ->
-            instance.get(
-                entities ->
-                    entities
-                        .createQuery("from Customer where email = :email", type)
-                        .setParameter("email", email)
-                        .getResultList());
+            instance.get(entities ->
+                entities
+                    .createQuery("from Customer where email = :email", type)
+                    .setParameter("email", email)
+                    .getResultList());
     Map<String, IntConsumer> all = new LinkedHashMap<>();
     all.put(
         "read by ID",

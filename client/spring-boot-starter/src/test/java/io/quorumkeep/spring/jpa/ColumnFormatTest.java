@@ -27,10 +27,9 @@ class ColumnFormatTest {
     return Pattern.compile("(?m)^\\| " + pattern)
         .matcher(Files.readString(Path.of("../../docs/reference/column-format.md")))
         .results()
-        .map(
-            row ->
-                Arguments.of(
-                    IntStream.rangeClosed(1, row.groupCount()).mapToObj(row::group).toArray()));
+        .map(row ->
+            Arguments.of(
+                IntStream.rangeClosed(1, row.groupCount()).mapToObj(row::group).toArray()));
   }
 
   /** Python's package cryptography computed them. */

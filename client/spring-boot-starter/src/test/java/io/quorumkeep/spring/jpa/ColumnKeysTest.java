@@ -105,17 +105,12 @@ class ColumnKeysTest {
     Database instance = shop.start(Customer.class);
     instance.save(new Customer(1, "a@x"));
 
-    assertThatThrownBy(
-            () ->
-                instance.run(
-                    entities -> {
-                      entities
-                          .createQuery(Customer.FIND)
-                          .setParameter("value", "b@x")
-                          .getResultList();
-                      shop.sql("delete from quorumkeep_column_key");
-                      entities.persist(new Customer(2, "b@x"));
-                    }))
+    assertThatThrownBy(() ->
+            instance.run(entities -> {
+              entities.createQuery(Customer.FIND).setParameter("value", "b@x").getResultList();
+              shop.sql("delete from quorumkeep_column_key");
+              entities.persist(new Customer(2, "b@x"));
+            }))
         .hasStackTraceContaining("has no key for");
 
     assertThatThrownBy(() -> instance.hql(Customer.FIND, "a@x"))
@@ -128,16 +123,12 @@ class ColumnKeysTest {
     Database instance = shop.start(Customer.class);
     shop.sql("delete from quorumkeep_column_key");
 
-    assertThatThrownBy(
-            () ->
-                instance.run(
-                    entities -> {
-                      entities.persist(new Customer(1, "a@x"));
-                      entities.flush();
-                      entities
-                          .createNativeQuery("delete from quorumkeep_column_key")
-                          .executeUpdate();
-                    }))
+    assertThatThrownBy(() ->
+            instance.run(entities -> {
+              entities.persist(new Customer(1, "a@x"));
+              entities.flush();
+              entities.createNativeQuery("delete from quorumkeep_column_key").executeUpdate();
+            }))
         .hasStackTraceContaining("replaced or removed");
 
     assertThat(instance.column("select id from customer")).isEqualTo("[]");
@@ -172,18 +163,17 @@ class ColumnKeysTest {
   void givenOpenTransaction_whenTheKeyIsReplaced_thenTheReplacementWaitsForItsValue() {
     Database instance = shop.start(Customer.class);
     CompletableFuture<KeyVersionReport> report =
-        instance.get(
-            entities -> {
-              entities.persist(new Customer(1, "a@x"));
-              entities.flush();
-              shop.rotate();
-              var running =
-                  CompletableFuture.supplyAsync(() -> instance.columns().reEncrypt(Customer.class));
-              awaitBackend(instance, "query like 'select distinct virtualtransaction%'");
-              assertThat(instance.column("select envelope from quorumkeep_column_key"))
-                  .contains(" next ");
-              return running;
-            });
+        instance.get(entities -> {
+          entities.persist(new Customer(1, "a@x"));
+          entities.flush();
+          shop.rotate();
+          var running =
+              CompletableFuture.supplyAsync(() -> instance.columns().reEncrypt(Customer.class));
+          awaitBackend(instance, "query like 'select distinct virtualtransaction%'");
+          assertThat(instance.column("select envelope from quorumkeep_column_key"))
+              .contains(" next ");
+          return running;
+        });
 
     assertThat(report.join())
         .isEqualTo(
@@ -195,13 +185,12 @@ class ColumnKeysTest {
   static void awaitBackend(Database instance, String condition) {
     await()
         .atMost(Duration.ofSeconds(50))
-        .until(
-            () ->
-                !instance
-                    .column(
-                        "select 1 from pg_stat_activity where datname = current_database() and "
-                            + condition)
-                    .equals("[]"));
+        .until(() ->
+            !instance
+                .column(
+                    "select 1 from pg_stat_activity where datname = current_database() and "
+                        + condition)
+                .equals("[]"));
   }
 
   @Test
@@ -235,10 +224,9 @@ class ColumnKeysTest {
 
     assertThatThrownBy(() -> shop.start(Customer.class)).hasMessageContaining("retired column key");
     await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> running.hql(Customer.FIND, "a@x"))
-                    .hasStackTraceContaining("retired column key"));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> running.hql(Customer.FIND, "a@x"))
+                .hasStackTraceContaining("retired column key"));
     assertThat(instance.columns().reEncrypt(Customer.class).rewritten()).isOne();
     assertThat(instance.hql(Customer.FIND, "a@x")).isEqualTo("[1]");
   }
@@ -249,14 +237,13 @@ class ColumnKeysTest {
     instance.save(new Login());
     shop.beginReplacement(instance);
 
-    instance.run(
-        entities ->
-            entities
-                .unwrap(Session.class)
-                .bySimpleNaturalId(Login.class)
-                .load("a@x")
-                .aliases
-                .remove(new Alias("a")));
+    instance.run(entities ->
+        entities
+            .unwrap(Session.class)
+            .bySimpleNaturalId(Login.class)
+            .load("a@x")
+            .aliases
+            .remove(new Alias("a")));
 
     assertThat(instance.columns().reEncrypt(Login.class).failures()).isEmpty();
     assertThat(instance.hql("select a.handle from Login l join l.aliases a")).isEqualTo("[b]");
@@ -268,13 +255,12 @@ class ColumnKeysTest {
     instance.save(new Login());
 
     List<Login> found =
-        instance.get(
-            entities ->
-                entities
-                    .unwrap(Session.class)
-                    .byMultipleNaturalId(Login.class)
-                    .enableOrderedReturn(false)
-                    .multiLoad("a@x", "z"));
+        instance.get(entities ->
+            entities
+                .unwrap(Session.class)
+                .byMultipleNaturalId(Login.class)
+                .enableOrderedReturn(false)
+                .multiLoad("a@x", "z"));
 
     assertThat(found).filteredOn(Objects::nonNull).hasSize(1);
   }
@@ -284,12 +270,11 @@ class ColumnKeysTest {
     Database instance = shop.start(Device.class);
     instance.save(new Device());
 
-    shop.rotateAndRevoke(
-        () ->
-            assertThat(instance.columns().reEncrypt(Device.class).failures())
-                .singleElement()
-                .asString()
-                .contains("An ID"));
+    shop.rotateAndRevoke(() ->
+        assertThat(instance.columns().reEncrypt(Device.class).failures())
+            .singleElement()
+            .asString()
+            .contains("An ID"));
 
     assertThat(instance.get(entities -> entities.find(Device.class, "s1")).serial).isEqualTo("s1");
   }
@@ -311,14 +296,12 @@ class ColumnKeysTest {
     assertThat(instance.column("select count(distinct email) from seat")).isEqualTo("[2]");
     assertThatThrownBy(() -> instance.run(entities -> entities.find(Seat.class, 1L).team = 0))
         .hasStackTraceContaining("duplicate key");
-    assertThatThrownBy(
-            () ->
-                instance.run(
-                    entities -> {
-                      entities.find(Seat.class, 1L).visits++;
-                      entities.flush();
-                      entities.persist(Deployment.entity(Seat.class, Map.of("id", 2)));
-                    }))
+    assertThatThrownBy(() ->
+            instance.run(entities -> {
+              entities.find(Seat.class, 1L).visits++;
+              entities.flush();
+              entities.persist(Deployment.entity(Seat.class, Map.of("id", 2)));
+            }))
         .hasStackTraceContaining("duplicate key");
     assertThatThrownBy(() -> instance.hql("update Seat set team = 0"))
         .hasStackTraceContaining("could miss a duplicate");
@@ -328,19 +311,18 @@ class ColumnKeysTest {
   void givenOldSnapshot_whenTheKeyIsReplaced_thenTheReplacementWaitsForIt() {
     Database instance = shop.start(Customer.class);
     CompletableFuture<KeyVersionReport> report =
-        instance.get(
-            entities -> {
-              entities
-                  .createNativeQuery("set transaction isolation level repeatable read")
-                  .executeUpdate();
-              entities.find(Customer.class, 1L);
-              shop.rotate();
-              var running =
-                  CompletableFuture.supplyAsync(() -> instance.columns().reEncrypt(Customer.class));
-              awaitBackend(instance, "query like '%pid from pg_locks'");
-              entities.persist(new Customer(1, "a@x"));
-              return running;
-            });
+        instance.get(entities -> {
+          entities
+              .createNativeQuery("set transaction isolation level repeatable read")
+              .executeUpdate();
+          entities.find(Customer.class, 1L);
+          shop.rotate();
+          var running =
+              CompletableFuture.supplyAsync(() -> instance.columns().reEncrypt(Customer.class));
+          awaitBackend(instance, "query like '%pid from pg_locks'");
+          entities.persist(new Customer(1, "a@x"));
+          return running;
+        });
 
     assertThat(report.join().failures()).isEmpty();
     assertThat(instance.hql(Customer.FIND, "a@x")).isEqualTo("[1]");

@@ -59,11 +59,10 @@ record Database(EntityManagerFactory factory, EncryptedColumns columns) implemen
   }
 
   void run(Consumer<EntityManager> work) {
-    get(
-        entities -> {
-          work.accept(entities);
-          return true;
-        });
+    get(entities -> {
+      work.accept(entities);
+      return true;
+    });
   }
 
   void save(Object... all) {
@@ -76,15 +75,14 @@ record Database(EntityManagerFactory factory, EncryptedColumns columns) implemen
   }
 
   String hql(String text, Object value) {
-    return get(
-        entities -> {
-          var query = entities.createQuery(text);
-          if (text.contains(":value")) {
-            query.setParameter("value", value);
-          }
-          return String.valueOf(
-              text.startsWith("select") ? query.getResultList() : query.executeUpdate());
-        });
+    return get(entities -> {
+      var query = entities.createQuery(text);
+      if (text.contains(":value")) {
+        query.setParameter("value", value);
+      }
+      return String.valueOf(
+          text.startsWith("select") ? query.getResultList() : query.executeUpdate());
+    });
   }
 
   void sql(String text) {

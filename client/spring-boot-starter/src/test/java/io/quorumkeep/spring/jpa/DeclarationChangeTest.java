@@ -188,14 +188,13 @@ class DeclarationChangeTest {
     }
 
     CompletableFuture<Void> later =
-        first.get(
-            entities -> {
-              entities.merge(new Customer(1, "a@x")).name = "anna";
-              entities.flush();
-              var running = CompletableFuture.runAsync(() -> second.save(new Customer(2, "a@x")));
-              ColumnKeysTest.awaitBackend(first, "wait_event_type = 'Lock'");
-              return running;
-            });
+        first.get(entities -> {
+          entities.merge(new Customer(1, "a@x")).name = "anna";
+          entities.flush();
+          var running = CompletableFuture.runAsync(() -> second.save(new Customer(2, "a@x")));
+          ColumnKeysTest.awaitBackend(first, "wait_event_type = 'Lock'");
+          return running;
+        });
 
     assertThatThrownBy(later::join).hasStackTraceContaining("duplicate key");
   }

@@ -80,10 +80,9 @@ final class Deployment implements AutoCloseable {
     steps.run();
     NODE.revokeKey(Envelope.keyVersion(old));
     await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> envelope.decrypt(old, new byte[0]))
-                    .isInstanceOf(QuorumkeepException.class));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> envelope.decrypt(old, new byte[0]))
+                .isInstanceOf(QuorumkeepException.class));
   }
 
   /**

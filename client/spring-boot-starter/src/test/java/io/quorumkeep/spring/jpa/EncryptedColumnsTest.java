@@ -263,17 +263,14 @@ class EncryptedColumnsTest {
 
   @Test
   void givenCriteriaThatReuseAPath_whenItIsSelectedAndSorted_thenRefused() {
-    assertThatThrownBy(
-            () ->
-                shop.run(
-                    entities -> {
-                      var query = entities.getCriteriaBuilder().createQuery();
-                      var note = query.from(Customer.class).get("note");
-                      entities
-                          .createQuery(
-                              query.select(note).orderBy(entities.getCriteriaBuilder().asc(note)))
-                          .getResultList();
-                    }))
+    assertThatThrownBy(() ->
+            shop.run(entities -> {
+              var query = entities.getCriteriaBuilder().createQuery();
+              var note = query.from(Customer.class).get("note");
+              entities
+                  .createQuery(query.select(note).orderBy(entities.getCriteriaBuilder().asc(note)))
+                  .getResultList();
+            }))
         .hasStackTraceContaining("Customer.note cannot be sorted");
   }
 
@@ -352,13 +349,10 @@ class EncryptedColumnsTest {
       node.revokeKey("pay/revoked");
 
       await()
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(
-                          () ->
-                              accounts.hql(
-                                  "select a.id from Account a where a.email = :value", ANN))
-                      .hasStackTraceContaining("QuorumkeepException"));
+          .untilAsserted(() ->
+              assertThatThrownBy(
+                      () -> accounts.hql("select a.id from Account a where a.email = :value", ANN))
+                  .hasStackTraceContaining("QuorumkeepException"));
     }
   }
 

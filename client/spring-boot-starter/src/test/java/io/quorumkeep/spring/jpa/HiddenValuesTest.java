@@ -35,15 +35,14 @@ class HiddenValuesTest {
             Customer.SOURCE.replace("(searchable = true) @Column(unique = true,", " @Column("));
     Database instance = shop.start(type, h2);
 
-    instance.run(
-        entities -> {
-          entities.persist(Deployment.entity(type, Map.of()));
-          entities.flush();
-          shop.rotate();
-          assertThat(instance.columns().reEncrypt(type).failures())
-              .asString()
-              .contains("open transaction");
-        });
+    instance.run(entities -> {
+      entities.persist(Deployment.entity(type, Map.of()));
+      entities.flush();
+      shop.rotate();
+      assertThat(instance.columns().reEncrypt(type).failures())
+          .asString()
+          .contains("open transaction");
+    });
 
     assertThat(instance.columns().reEncrypt(type).failures()).isEmpty();
   }

@@ -154,16 +154,15 @@ class MappingCheckTest {
       String entity, String problem) throws ClassNotFoundException {
     Class<?> type = Class.forName(getClass().getName() + "$" + entity);
 
-    assertThatThrownBy(
-            () ->
-                Database.open(
-                        entity,
-                        Database.PLAIN,
-                        key -> {
-                          throw new AssertionError("no key is needed");
-                        },
-                        type)
-                    .close())
+    assertThatThrownBy(() ->
+            Database.open(
+                    entity,
+                    Database.PLAIN,
+                    key -> {
+                      throw new AssertionError("no key is needed");
+                    },
+                    type)
+                .close())
         .hasStackTraceContaining("The encrypted attribute " + type.getName() + ".")
         .hasStackTraceContaining(problem);
   }

@@ -170,12 +170,11 @@ class ReleasedColumnsTest {
     if (declared != null && declared.searchable()) {
       String lookup = "select e.id" + from + " where " + attribute + " = :value";
       List<Long> found =
-          database.get(
-              entities ->
-                  entities
-                      .createQuery(lookup, Long.class)
-                      .setParameter("value", expected)
-                      .getResultList());
+          database.get(entities ->
+              entities
+                  .createQuery(lookup, Long.class)
+                  .setParameter("value", expected)
+                  .getResultList());
       assertThat(found).as(lookup).containsExactly(0L);
     }
   }

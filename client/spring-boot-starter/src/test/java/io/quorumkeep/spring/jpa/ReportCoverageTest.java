@@ -157,21 +157,16 @@ class ReportCoverageTest {
     assertThat(instance.hql(Customer.FIND, "a@x")).isEqualTo("[1]");
     EncryptedColumns columns = instance.columns();
 
-    shop.rotateAndRevoke(
-        () -> {
-          assertThat(columns.reEncrypt(Customer.class).failures())
-              .asString()
-              .contains("forTenants");
-          assertThat(
-                  columns.forTenants(List.of("acme", "zata")).reEncrypt(Customer.class).failures())
-              .asString()
-              .contains("zata has none", "zeta.customer");
-          KeyVersionReport report =
-              columns.forTenants(List.of("acme", "zeta")).reEncrypt(Customer.class);
-          assertThat(report.failures()).isEmpty();
-          assertThat(report.valuesByVersion())
-              .isEqualTo(Map.of(KeyNames.expand(shop.key + "/2"), 4L));
-        });
+    shop.rotateAndRevoke(() -> {
+      assertThat(columns.reEncrypt(Customer.class).failures()).asString().contains("forTenants");
+      assertThat(columns.forTenants(List.of("acme", "zata")).reEncrypt(Customer.class).failures())
+          .asString()
+          .contains("zata has none", "zeta.customer");
+      KeyVersionReport report =
+          columns.forTenants(List.of("acme", "zeta")).reEncrypt(Customer.class);
+      assertThat(report.failures()).isEmpty();
+      assertThat(report.valuesByVersion()).isEqualTo(Map.of(KeyNames.expand(shop.key + "/2"), 4L));
+    });
 
     tenant = "zeta";
     assertThat(instance.hql("select note from Customer where email = :value", "a@x"))
@@ -274,17 +269,15 @@ class ReportCoverageTest {
   void givenUncommittedValue_whenCounted_thenTheCountWaitsForIt() {
     Database instance = shop.start(Customer.class);
     CompletableFuture<KeyVersionReport> report =
-        instance.get(
-            entities -> {
-              entities.persist(new Customer(1, "a@x"));
-              entities.flush();
-              var running =
-                  CompletableFuture.supplyAsync(
-                      () -> instance.columns().countByVersion(Customer.class));
-              ColumnKeysTest.awaitBackend(
-                  instance, "query like 'select distinct virtualtransaction%'");
-              return running;
-            });
+        instance.get(entities -> {
+          entities.persist(new Customer(1, "a@x"));
+          entities.flush();
+          var running =
+              CompletableFuture.supplyAsync(
+                  () -> instance.columns().countByVersion(Customer.class));
+          ColumnKeysTest.awaitBackend(instance, "query like 'select distinct virtualtransaction%'");
+          return running;
+        });
 
     assertThat(report.join().read()).isEqualTo(2);
   }
@@ -336,19 +329,18 @@ class ReportCoverageTest {
     Map<String, Class<?>> classes =
         Build.CURRENT.compile(
             """
-        @Embeddable public static class Day {
-          @Encrypted @Convert(converter = org.hibernate.type.YesNoConverter.class) Boolean sick;
-        }
-        @Entity(name = "Worker") @org.hibernate.envers.Audited
-        public static class Worker { @Id long id;
-        """
+            @Embeddable public static class Day {
+              @Encrypted @Convert(converter = org.hibernate.type.YesNoConverter.class) Boolean sick;
+            }
+            @Entity(name = "Worker") @org.hibernate.envers.Audited
+            public static class Worker { @Id long id;
+            """
                 + attribute
                 + "; }");
 
-    assertThatThrownBy(
-            () ->
-                shop.start(
-                    classes.values(), Map.of("org.hibernate.envers.audit_table_suffix", "History")))
+    assertThatThrownBy(() ->
+            shop.start(
+                classes.values(), Map.of("org.hibernate.envers.audit_table_suffix", "History")))
         .hasStackTraceContaining("would be plaintext");
   }
 

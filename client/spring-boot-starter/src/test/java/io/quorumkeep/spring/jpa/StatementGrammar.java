@@ -47,18 +47,17 @@ final class StatementGrammar {
   private String expand(String text, int depth, AtomicInteger parameters, SplittableRandom random) {
     return SYMBOL
         .matcher(text)
-        .replaceAll(
-            symbol -> {
-              List<String> choices = rules.get(symbol.group(1));
-              return choices == null
-                  ? ":" + symbol.group(1) + parameters.incrementAndGet()
-                  : Matcher.quoteReplacement(
-                      expand(
-                          depth < MAX_DEPTH ? any(choices, random) : choices.get(0),
-                          depth + 1,
-                          parameters,
-                          random));
-            });
+        .replaceAll(symbol -> {
+          List<String> choices = rules.get(symbol.group(1));
+          return choices == null
+              ? ":" + symbol.group(1) + parameters.incrementAndGet()
+              : Matcher.quoteReplacement(
+                  expand(
+                      depth < MAX_DEPTH ? any(choices, random) : choices.get(0),
+                      depth + 1,
+                      parameters,
+                      random));
+        });
   }
 
   static Map<String, @Nullable Object> parameters(

@@ -130,12 +130,9 @@ final class TwinModel {
   String encrypted(String binding, @Nullable String read) {
     return Pattern.compile("<([a-z]+)>")
         .matcher(source)
-        .replaceAll(
-            name ->
-                annotations.getOrDefault(name.group(1), "")
-                    + (name.group(1).equals("typed")
-                        ? " @Column(columnDefinition = \"text\")"
-                        : ""))
+        .replaceAll(name ->
+            annotations.getOrDefault(name.group(1), "")
+                + (name.group(1).equals("typed") ? " @Column(columnDefinition = \"text\")" : ""))
         .replace("BINDING", binding)
         .replaceAll(", READ(\\w+)\"", read == null ? "" : ", readBinding = \"" + read + "$1\"");
   }
@@ -174,46 +171,41 @@ final class TwinModel {
 
   /** Saves the rows with an even or an odd ID. */
   void save(Database database, Map<String, Class<?>> classes, int parity) {
-    database.run(
-        entities -> {
-          for (int id = parity; id < 3; id += 2) {
-            entities.persist(
-                Deployment.entity(
-                    classes.get("Ward"),
-                    Map.of(
-                        "id",
-                        id,
-                        "code",
-                        TEXTS.get(source.contains("unique = true") ? id : id / 2))));
-          }
-          for (int id = parity; id < PEOPLE; id += 2) {
-            SplittableRandom random = new SplittableRandom(seed * PEOPLE + id);
-            Supplier<String> text = () -> TEXTS.get(random.nextInt(3));
-            boolean isStaff = id % 4 < 2;
-            Map<String, Object> fields = new TreeMap<>();
-            List.of("name", "email", "surname", "note", "legacy", isStaff ? "badge" : "name")
-                .forEach(name -> fields.put(name, text.get()));
-            fields.put("typed", typed.get(random.nextInt(typed.size())));
-            fields.put(
-                "address",
-                Deployment.entity(
-                    classes.get("Address"), Map.of("city", "Oslo", "street", text.get())));
-            fields.put(
-                "ward",
-                entities.find(
-                    classes.get("Ward"),
-                    parity == 0 ? 2L * random.nextInt(2) : random.nextLong(3)));
-            fields.put("drugs", List.of(text.get(), text.get()));
-            fields.put(
-                "phones",
-                Stream.generate(
-                        () -> Deployment.entity(classes.get("Phone"), Map.of("digits", text.get())))
-                    .limit(2)
-                    .toList());
-            fields.keySet().removeIf(name -> random.nextInt(4) == 0);
-            fields.putAll(Map.of("id", id, "score", id % 3));
-            entities.persist(Deployment.entity(classes.get(isStaff ? "Staff" : "Person"), fields));
-          }
-        });
+    database.run(entities -> {
+      for (int id = parity; id < 3; id += 2) {
+        entities.persist(
+            Deployment.entity(
+                classes.get("Ward"),
+                Map.of(
+                    "id", id, "code", TEXTS.get(source.contains("unique = true") ? id : id / 2))));
+      }
+      for (int id = parity; id < PEOPLE; id += 2) {
+        SplittableRandom random = new SplittableRandom(seed * PEOPLE + id);
+        Supplier<String> text = () -> TEXTS.get(random.nextInt(3));
+        boolean isStaff = id % 4 < 2;
+        Map<String, Object> fields = new TreeMap<>();
+        List.of("name", "email", "surname", "note", "legacy", isStaff ? "badge" : "name")
+            .forEach(name -> fields.put(name, text.get()));
+        fields.put("typed", typed.get(random.nextInt(typed.size())));
+        fields.put(
+            "address",
+            Deployment.entity(
+                classes.get("Address"), Map.of("city", "Oslo", "street", text.get())));
+        fields.put(
+            "ward",
+            entities.find(
+                classes.get("Ward"), parity == 0 ? 2L * random.nextInt(2) : random.nextLong(3)));
+        fields.put("drugs", List.of(text.get(), text.get()));
+        fields.put(
+            "phones",
+            Stream.generate(
+                    () -> Deployment.entity(classes.get("Phone"), Map.of("digits", text.get())))
+                .limit(2)
+                .toList());
+        fields.keySet().removeIf(name -> random.nextInt(4) == 0);
+        fields.putAll(Map.of("id", id, "score", id % 3));
+        entities.persist(Deployment.entity(classes.get(isStaff ? "Staff" : "Person"), fields));
+      }
+    });
   }
 }

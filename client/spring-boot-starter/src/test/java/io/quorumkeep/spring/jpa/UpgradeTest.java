@@ -140,11 +140,10 @@ class UpgradeTest {
     return sql
         .queryForList("select decode(substr(email, 12), 'base64') from customer", byte[].class)
         .stream()
-        .filter(
-            value ->
-                new Generation(Objects.requireNonNull(Generation.idOf(value)), false, "")
-                        .decrypt(key, value)
-                    != null)
+        .filter(value ->
+            new Generation(Objects.requireNonNull(Generation.idOf(value)), false, "")
+                    .decrypt(key, value)
+                != null)
         .count();
   }
 
@@ -169,10 +168,9 @@ class UpgradeTest {
         int id = committed.get(random.nextInt(committed.size()));
         assertThat(instance.hql("select note from Customer where email = :value", "user" + id))
             .isEqualTo("[n]");
-        instance.run(
-            entities ->
-                new DirectFieldAccessor(entities.find(type, (long) id))
-                    .setPropertyValue("name", "name " + rounds));
+        instance.run(entities ->
+            new DirectFieldAccessor(entities.find(type, (long) id))
+                .setPropertyValue("name", "name " + rounds));
         int added = nextId.getAndIncrement();
         assertThatThrownBy(() -> instance.save(row(type, added, id)))
             .hasStackTraceContaining("duplicate key");

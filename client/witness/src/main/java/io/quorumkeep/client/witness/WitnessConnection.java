@@ -72,11 +72,10 @@ final class WitnessConnection extends SingleRequestConnection {
                     }
                   },
                   signing)
-              .exceptionally(
-                  failure -> {
-                    exceptionCaught(context, failure);
-                    return null;
-                  });
+              .exceptionally(failure -> {
+                exceptionCaught(context, failure);
+                return null;
+              });
     } catch (RejectedExecutionException e) {
       reply(
           channel,

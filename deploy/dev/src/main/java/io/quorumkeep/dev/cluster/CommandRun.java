@@ -89,14 +89,12 @@ public record CommandRun(int exitCode, String output) {
 
   /** A command of the server's side, other than {@code server}. */
   public static CommandRun ofServer(String... arguments) throws IOException {
-    return runHere(
-        screen -> {
-          PrintWriter printer = new PrintWriter(screen, true, UTF_8);
-          int exitCode =
-              new CommandLine(new Main()).setOut(printer).setErr(printer).execute(arguments);
-          printer.flush();
-          return exitCode;
-        });
+    return runHere(screen -> {
+      PrintWriter printer = new PrintWriter(screen, true, UTF_8);
+      int exitCode = new CommandLine(new Main()).setOut(printer).setErr(printer).execute(arguments);
+      printer.flush();
+      return exitCode;
+    });
   }
 
   /** As above, as a separate process. */
@@ -121,19 +119,18 @@ public record CommandRun(int exitCode, String output) {
   /** A command whose arguments name its cluster, if it needs one. */
   public static CommandRun runClientHere(List<String> arguments) {
     Path home = Path.of(System.getProperty("user.home", "."));
-    return runHere(
-        screen ->
-            QuorumkeepCli.run(
-                new Terminal(
-                    InputStream.nullInputStream(),
-                    screen,
-                    screen,
-                    /* outIsTerminal= */ false,
-                    /* inIsTerminal= */ false,
-                    System.getenv(),
-                    home,
-                    /* isUtf8= */ true),
-                arguments.toArray(String[]::new)));
+    return runHere(screen ->
+        QuorumkeepCli.run(
+            new Terminal(
+                InputStream.nullInputStream(),
+                screen,
+                screen,
+                /* outIsTerminal= */ false,
+                /* inIsTerminal= */ false,
+                System.getenv(),
+                home,
+                /* isUtf8= */ true),
+            arguments.toArray(String[]::new)));
   }
 
   /** The command gets a thread of its own, so that the wait for it has a bound. */

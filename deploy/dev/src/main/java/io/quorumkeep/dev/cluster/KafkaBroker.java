@@ -181,32 +181,32 @@ public final class KafkaBroker implements AutoCloseable {
     return String.format(
         Locale.ROOT,
         """
-      process.roles=broker,controller
-      node.id=1
-      controller.quorum.bootstrap.servers=127.0.0.1:%2$d
-      listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
-      advertised.listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
-      controller.listener.names=CONTROLLER
-      inter.broker.listener.name=PLAINTEXT
-      listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
-      log.dirs=data
-      num.partitions=1
-      offsets.topic.replication.factor=1
-      offsets.topic.num.partitions=1
-      transaction.state.log.replication.factor=1
-      transaction.state.log.min.isr=1
-      transaction.state.log.num.partitions=1
-      share.coordinator.state.topic.replication.factor=1
-      share.coordinator.state.topic.min.isr=1
-      group.initial.rebalance.delay.ms=0
-      auto.create.topics.enable=false
-      log.retention.ms=-1
-      # The default fills 128 MiB of memory at every start.
-      log.cleaner.dedupe.buffer.size=4194304
-      # After a kill, the broker waits until its earlier session has ended.
-      broker.session.timeout.ms=4000
-      broker.heartbeat.interval.ms=300
-      """,
+        process.roles=broker,controller
+        node.id=1
+        controller.quorum.bootstrap.servers=127.0.0.1:%2$d
+        listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
+        advertised.listeners=PLAINTEXT://127.0.0.1:%1$d,CONTROLLER://127.0.0.1:%2$d
+        controller.listener.names=CONTROLLER
+        inter.broker.listener.name=PLAINTEXT
+        listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT
+        log.dirs=data
+        num.partitions=1
+        offsets.topic.replication.factor=1
+        offsets.topic.num.partitions=1
+        transaction.state.log.replication.factor=1
+        transaction.state.log.min.isr=1
+        transaction.state.log.num.partitions=1
+        share.coordinator.state.topic.replication.factor=1
+        share.coordinator.state.topic.min.isr=1
+        group.initial.rebalance.delay.ms=0
+        auto.create.topics.enable=false
+        log.retention.ms=-1
+        # The default fills 128 MiB of memory at every start.
+        log.cleaner.dedupe.buffer.size=4194304
+        # After a kill, the broker waits until its earlier session has ended.
+        broker.session.timeout.ms=4000
+        broker.heartbeat.interval.ms=300
+        """,
         port,
         controllerPort);
   }

@@ -146,12 +146,11 @@ public final class LocalCluster implements AutoCloseable {
         ConfigReader.read(directory.resolve("node-1").resolve(CONFIGURATION), Map.of());
     String members =
         first.members().stream()
-            .map(
-                member ->
-                    member(
-                        member.node(),
-                        member.peerAddress().toString(),
-                        member.clientAddress().toString()))
+            .map(member ->
+                member(
+                    member.node(),
+                    member.peerAddress().toString(),
+                    member.clientAddress().toString()))
             .collect(Collectors.joining());
     try {
       Path home = Files.createDirectories(directory.resolve(name));
@@ -406,27 +405,27 @@ public final class LocalCluster implements AutoCloseable {
     return String.format(
         Locale.ROOT,
         """
-    node: %1$s
-    cluster: {name: local, trustDomain: %2$s}
-    dataDirectory: data
-    members:
-    %3$sclient:
-      certificate: ../pki/nodes/%1$s/server.pem
-      privateKey: ../pki/nodes/%1$s/server.key
-      clientCa: ../pki/client-ca.pem
-    peer:
-      certificate: ../pki/nodes/%1$s/peer.pem
-      privateKey: ../pki/nodes/%1$s/peer.key
-      clusterCa: ../pki/cluster-ca.pem
-    operations: {listen: "127.0.0.1:%4$d"}
-    seal: {passphraseFile: ../passphrase}
-    bootstrap: {admin: "%5$s"}
-    limits: {maxStreamsPerConnection: 4096}
-    # For trying things out, also where the directory for temporary files is in memory.
-    raft: {allowNonDurableDirectories: true}
-    archive: {recipients: [../pki/recovery.pem]}
-    %6$s\
-    """,
+        node: %1$s
+        cluster: {name: local, trustDomain: %2$s}
+        dataDirectory: data
+        members:
+        %3$sclient:
+          certificate: ../pki/nodes/%1$s/server.pem
+          privateKey: ../pki/nodes/%1$s/server.key
+          clientCa: ../pki/client-ca.pem
+        peer:
+          certificate: ../pki/nodes/%1$s/peer.pem
+          privateKey: ../pki/nodes/%1$s/peer.key
+          clusterCa: ../pki/cluster-ca.pem
+        operations: {listen: "127.0.0.1:%4$d"}
+        seal: {passphraseFile: ../passphrase}
+        bootstrap: {admin: "%5$s"}
+        limits: {maxStreamsPerConnection: 4096}
+        # For trying things out, also where the directory for temporary files is in memory.
+        raft: {allowNonDurableDirectories: true}
+        archive: {recipients: [../pki/recovery.pem]}
+        %6$s\
+        """,
         name,
         TRUST_DOMAIN,
         members,

@@ -226,10 +226,8 @@ public final class NodeProcess {
         members.stream()
             // One that is only invited has not said yet how it is reached.
             .filter(each -> !each.getNode().equals(name()) && !each.getPeerAddress().isEmpty())
-            .map(
-                each ->
-                    LocalCluster.member(
-                        each.getNode(), each.getPeerAddress(), each.getClientAddress()))
+            .map(each ->
+                LocalCluster.member(each.getNode(), each.getPeerAddress(), each.getClientAddress()))
             .collect(Collectors.joining());
     try {
       String before = Files.readString(config());

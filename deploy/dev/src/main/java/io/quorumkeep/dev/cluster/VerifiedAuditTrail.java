@@ -27,10 +27,9 @@ public final class VerifiedAuditTrail {
       for (ClaimedRecord claimed : ClaimedRecord.of(page)) {
         verifier
             .accept(claimed)
-            .ifPresent(
-                broken -> {
-                  throw new IllegalStateException("the chain of the audit trail: " + broken);
-                });
+            .ifPresent(broken -> {
+              throw new IllegalStateException("the chain of the audit trail: " + broken);
+            });
         reader.accept(claimed.record());
       }
       request.setFromSequence(page.getNextSequence());

@@ -55,11 +55,10 @@ final class AuditTopicDemo {
   private List<ClaimedRecord> consume(long limit) {
     JsonAuditRecords parser = new JsonAuditRecords();
     List<ClaimedRecord> records = new ArrayList<>();
-    topic.read(
-        json -> {
-          records.add(parser.read(json));
-          return records.size() < limit;
-        });
+    topic.read(json -> {
+      records.add(parser.read(json));
+      return records.size() < limit;
+    });
     return records;
   }
 

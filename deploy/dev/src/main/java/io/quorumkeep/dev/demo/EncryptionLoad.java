@@ -75,10 +75,8 @@ final class EncryptionLoad implements AutoCloseable {
 
   boolean allDecryptWith(QuorumkeepClient client) {
     return returned.stream()
-        .allMatch(
-            each ->
-                new String(client.decrypt(each.ciphertext(), CONTEXT), UTF_8)
-                    .equals(each.plaintext()));
+        .allMatch(each ->
+            new String(client.decrypt(each.ciphertext(), CONTEXT), UTF_8).equals(each.plaintext()));
   }
 
   @Override

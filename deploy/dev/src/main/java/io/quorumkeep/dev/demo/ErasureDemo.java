@@ -244,15 +244,14 @@ final class ErasureDemo {
   }
 
   private void recover(OpenedEscrowCopy opened, String proposal) {
-    opened.mapPayload(
-        payload ->
-            admin.recoverKeyVersion(
-                RecoverKeyVersionRequest.newBuilder()
-                    .setName(FIRST)
-                    .setPayload(UnsafeByteOperations.unsafeWrap(payload))
-                    .setProposal(proposal)
-                    .setReason("an old invoice")
-                    .build()));
+    opened.mapPayload(payload ->
+        admin.recoverKeyVersion(
+            RecoverKeyVersionRequest.newBuilder()
+                .setName(FIRST)
+                .setPayload(UnsafeByteOperations.unsafeWrap(payload))
+                .setProposal(proposal)
+                .setReason("an old invoice")
+                .build()));
   }
 
   private String approved(String what, GuardedOperation operation) {

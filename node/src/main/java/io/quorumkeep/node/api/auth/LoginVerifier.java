@@ -163,11 +163,9 @@ public final class LoginVerifier implements Authenticator {
     }
     return ofIssuer
         .apply(first)
-        .thenApply(
-            holder ->
-                new CallerIdentity(
-                    holder.principal(),
-                    Objects.requireNonNull(holder.login()).byToken(token.id())));
+        .thenApply(holder ->
+            new CallerIdentity(
+                holder.principal(), Objects.requireNonNull(holder.login()).byToken(token.id())));
   }
 
   private boolean holds(Login login) {

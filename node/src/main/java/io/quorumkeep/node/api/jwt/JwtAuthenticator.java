@@ -171,19 +171,17 @@ public final class JwtAuthenticator implements AutoCloseable {
         .keys()
         .find(keys -> keys.find(header))
         .thenApply(found -> found.orElseThrow(() -> issuer.notSigned("unknown signing key")))
-        .thenCompose(
-            key ->
-                signatures
-                    .isSigned(token, key, caller)
-                    .thenApply(
-                        isSigned -> {
-                          if (!isSigned) {
-                            throw issuer.notSigned("wrong signature");
-                          }
-                          checkType(issuer, header.getType());
-                          checkAudience(issuer, named, addressed);
-                          return identity(issuer, claims, key);
-                        }));
+        .thenCompose(key ->
+            signatures
+                .isSigned(token, key, caller)
+                .thenApply(isSigned -> {
+                  if (!isSigned) {
+                    throw issuer.notSigned("wrong signature");
+                  }
+                  checkType(issuer, header.getType());
+                  checkAudience(issuer, named, addressed);
+                  return identity(issuer, claims, key);
+                }));
   }
 
   /**
@@ -217,10 +215,9 @@ public final class JwtAuthenticator implements AutoCloseable {
     return issuer
         .keys()
         .find(keys -> keys.withThumbprint(login.signer()))
-        .thenApply(
-            key ->
-                key.map(found -> holder)
-                    .orElseThrow(() -> ended(token, "its issuer has withdrawn the signing key")));
+        .thenApply(key ->
+            key.map(found -> holder)
+                .orElseThrow(() -> ended(token, "its issuer has withdrawn the signing key")));
   }
 
   private static AuthenticationException ended(LoginToken token, String why) {

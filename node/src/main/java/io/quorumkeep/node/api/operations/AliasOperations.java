@@ -110,10 +110,8 @@ public final class AliasOperations {
           seen.entrySet().stream()
               .map(each -> alias(each.getKey(), each.getValue()))
               .filter(each -> wanted.isEmpty() || each.getKeyId().equals(wanted))
-              .filter(
-                  each ->
-                      visibility.sees(
-                          Permission.READ_ALIASES, new KeyName(namespace, each.getKeyId())))
+              .filter(each ->
+                  visibility.sees(Permission.READ_ALIASES, new KeyName(namespace, each.getKeyId())))
               .limit(asked.size() + 1L)
               .toList();
       Page<Alias, Alias> page = asked.of(found, each -> each);

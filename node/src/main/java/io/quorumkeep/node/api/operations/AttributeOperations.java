@@ -117,14 +117,13 @@ public final class AttributeOperations {
 
   public static List<Attribute> messages(List<VersionAttribute> attributes) {
     return attributes.stream()
-        .map(
-            each ->
-                Attribute.newBuilder()
-                    .setName(each.name())
-                    .setValue(each.value())
-                    .setTypeValue(each.type().number())
-                    .setPublicKey(each.ofPublicKey())
-                    .build())
+        .map(each ->
+            Attribute.newBuilder()
+                .setName(each.name())
+                .setValue(each.value())
+                .setTypeValue(each.type().number())
+                .setPublicKey(each.ofPublicKey())
+                .build())
         .toList();
   }
 }

@@ -72,20 +72,19 @@ public final class BackupOperations {
       }
       return backups
           .read(request.getBackup(), request.getPart())
-          .thenApply(
-              piece -> {
-                if (piece == null) {
-                  throw RequestRejectedException.of(
-                      ErrorCatalog.BACKUP_NOT_FOUND, "no node has this part of this backup");
-                }
-                return new Done<>(
-                    ReadBackupResponse.newBuilder()
-                        .setContent(piece.content())
-                        .setLast(piece.last())
-                        .setProgress(piece.progress())
-                        .build(),
-                    null);
-              });
+          .thenApply(piece -> {
+            if (piece == null) {
+              throw RequestRejectedException.of(
+                  ErrorCatalog.BACKUP_NOT_FOUND, "no node has this part of this backup");
+            }
+            return new Done<>(
+                ReadBackupResponse.newBuilder()
+                    .setContent(piece.content())
+                    .setLast(piece.last())
+                    .setProgress(piece.progress())
+                    .build(),
+                null);
+          });
     }
   }
 }

@@ -90,33 +90,31 @@ public final class CheckpointOperations {
   private static CompletableFuture<ListCheckpointKeysResponse> keys(Dependencies deps) {
     return covering(1, deps)
         .thenCompose(note -> deps.checkpointer().keys())
-        .thenApply(
-            keys ->
-                ListCheckpointKeysResponse.newBuilder()
-                    .addAllKeys(keys.stream().map(each -> each.key().toString()).toList())
-                    .addAllImportedKeys(
-                        keys.stream()
-                            .filter(CheckpointSigner.ListedKey::isImported)
-                            .map(each -> each.key().toString())
-                            .toList())
-                    .build());
+        .thenApply(keys ->
+            ListCheckpointKeysResponse.newBuilder()
+                .addAllKeys(keys.stream().map(each -> each.key().toString()).toList())
+                .addAllImportedKeys(
+                    keys.stream()
+                        .filter(CheckpointSigner.ListedKey::isImported)
+                        .map(each -> each.key().toString())
+                        .toList())
+                .build());
   }
 
   private static CompletableFuture<ProveAuditRecordsResponse> prove(
       List<Long> sequences, long treeSize, Dependencies deps) {
     return covering(treeSize == 0 ? Collections.max(sequences) : 0, deps)
-        .thenApply(
-            note -> {
-              ProveAuditRecordsResponse.Builder answer = ProveAuditRecordsResponse.newBuilder();
-              long size = treeSize == 0 ? size(note) : treeSize;
-              for (Optional<ProofQueries.Path> path : deps.proofs().paths(sequences, size)) {
-                answer.addPaths(
-                    path.map(CheckpointOperations::message)
-                        .orElseGet(RecordPath::newBuilder)
-                        .setSequence(sequences.get(answer.getPathsCount())));
-              }
-              return answer.setCheckpoint(treeSize == 0 ? note : "").build();
-            });
+        .thenApply(note -> {
+          ProveAuditRecordsResponse.Builder answer = ProveAuditRecordsResponse.newBuilder();
+          long size = treeSize == 0 ? size(note) : treeSize;
+          for (Optional<ProofQueries.Path> path : deps.proofs().paths(sequences, size)) {
+            answer.addPaths(
+                path.map(CheckpointOperations::message)
+                    .orElseGet(RecordPath::newBuilder)
+                    .setSequence(sequences.get(answer.getPathsCount())));
+          }
+          return answer.setCheckpoint(treeSize == 0 ? note : "").build();
+        });
   }
 
   /** The refusal is the same for a record of somebody else and for one that is not there. */
@@ -124,24 +122,21 @@ public final class CheckpointOperations {
       long sequence, KeyName key, Principal caller, Dependencies deps) {
     ProofQueries proofs = deps.proofs();
     return CompletableFuture.supplyAsync(() -> proofs.record(sequence), proofs.reader())
-        .thenCompose(
-            record -> {
-              if (record == null || !isOwnUse(record, key, caller)) {
-                throw RequestRejectedException.of(ErrorCatalog.RECORD_NOT_FOUND);
-              }
-              return covering(sequence, deps);
-            })
-        .thenApply(
-            note -> {
-              ProofQueries.Path path =
-                  proofs
-                      .paths(List.of(sequence), size(note))
-                      .get(0)
-                      .orElseThrow(
-                          () -> RequestRejectedException.of(ErrorCatalog.RECORD_NOT_FOUND));
-              RecordProof proof = RecordProof.of(message(path).build(), SignedNote.parse(note));
-              return ProveUseResponse.newBuilder().setProof(proof.toString()).build();
-            });
+        .thenCompose(record -> {
+          if (record == null || !isOwnUse(record, key, caller)) {
+            throw RequestRejectedException.of(ErrorCatalog.RECORD_NOT_FOUND);
+          }
+          return covering(sequence, deps);
+        })
+        .thenApply(note -> {
+          ProofQueries.Path path =
+              proofs
+                  .paths(List.of(sequence), size(note))
+                  .get(0)
+                  .orElseThrow(() -> RequestRejectedException.of(ErrorCatalog.RECORD_NOT_FOUND));
+          RecordProof proof = RecordProof.of(message(path).build(), SignedNote.parse(note));
+          return ProveUseResponse.newBuilder().setProof(proof.toString()).build();
+        });
   }
 
   /** The record of a denial names grants, which the caller may not be allowed to know. */

@@ -106,15 +106,14 @@ public final class ClusterOperations {
                   cluster.features().supported().getOrDefault(member.node(), 0))
               .setState(MemberOperations.state(known.remove(member.node()))));
     }
-    known.forEach(
-        (name, member) ->
-            response.addMembers(
-                Member.newBuilder()
-                    .setNode(name)
-                    .setSite(member.contact().site())
-                    .setClientAddress(member.contact().clientAddress())
-                    .setPeerAddress(member.contact().peerAddress())
-                    .setState(MemberOperations.state(member))));
+    known.forEach((name, member) ->
+        response.addMembers(
+            Member.newBuilder()
+                .setNode(name)
+                .setSite(member.contact().site())
+                .setClientAddress(member.contact().clientAddress())
+                .setPeerAddress(member.contact().peerAddress())
+                .setState(MemberOperations.state(member))));
     HealthSnapshot health = deps.cluster().news().health().get();
     if (health != null) {
       response.setNodeHealth(message(health));
@@ -143,12 +142,8 @@ public final class ClusterOperations {
             .addAllWarnings(health.warnings().values());
     health
         .certificates()
-        .forEach(
-            (use, expiry) ->
-                message
-                    .addCertificatesBuilder()
-                    .setUse(use)
-                    .setExpireTime(TimeMessages.of(expiry)));
+        .forEach((use, expiry) ->
+            message.addCertificatesBuilder().setUse(use).setExpireTime(TimeMessages.of(expiry)));
     return message.build();
   }
 
@@ -187,11 +182,10 @@ public final class ClusterOperations {
     public CompletableFuture<RaiseFeatureLevelResponse> answer(
         RaiseFeatureLevelRequest request, CommandOutcome outcome, Dependencies deps) {
       return deps.queries()
-          .read(
-              () ->
-                  RaiseFeatureLevelResponse.newBuilder()
-                      .setLevel(deps.queries().cluster().features().level())
-                      .build());
+          .read(() ->
+              RaiseFeatureLevelResponse.newBuilder()
+                  .setLevel(deps.queries().cluster().features().level())
+                  .build());
     }
   }
 }

@@ -81,13 +81,11 @@ public final class ErasureOperations {
     public CompletableFuture<FinalizeDestructionResponse> answer(
         FinalizeDestructionRequest request, CommandOutcome outcome, Dependencies deps) {
       return deps.queries()
-          .read(
-              () ->
-                  FinalizeDestructionResponse.newBuilder()
-                      .setErasure(
-                          ErasureMessages.erasure(
-                              deps.queries().erasure(), deps.queries().offsite()))
-                      .build());
+          .read(() ->
+              FinalizeDestructionResponse.newBuilder()
+                  .setErasure(
+                      ErasureMessages.erasure(deps.queries().erasure(), deps.queries().offsite()))
+                  .build());
     }
   }
 }

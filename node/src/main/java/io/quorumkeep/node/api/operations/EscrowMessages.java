@@ -32,14 +32,13 @@ final class EscrowMessages {
         VerifyImageResponse.newBuilder().setImage(image(found.image())).setIntact(found.intact());
     found
         .recipients()
-        .forEach(
-            recipient ->
-                response.addRecipients(
-                    ArchiveRecipient.newBuilder()
-                        .setIssuer(recipient.issuer())
-                        .setSerialNumber(recipient.serialNumber())
-                        .setInImage(recipient.inImage())
-                        .setConfigured(recipient.configured())));
+        .forEach(recipient ->
+            response.addRecipients(
+                ArchiveRecipient.newBuilder()
+                    .setIssuer(recipient.issuer())
+                    .setSerialNumber(recipient.serialNumber())
+                    .setInImage(recipient.inImage())
+                    .setConfigured(recipient.configured())));
     return response.build();
   }
 

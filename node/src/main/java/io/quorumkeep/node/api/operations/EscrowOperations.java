@@ -206,11 +206,10 @@ public final class EscrowOperations {
     public CompletableFuture<ArchiveKeyVersionResponse> answer(
         ArchiveKeyVersionRequest request, CommandOutcome outcome, Dependencies deps) {
       return deps.queries()
-          .read(
-              () ->
-                  ArchiveKeyVersionResponse.newBuilder()
-                      .setImage(EscrowMessages.image(image(request.getName(), deps)))
-                      .build());
+          .read(() ->
+              ArchiveKeyVersionResponse.newBuilder()
+                  .setImage(EscrowMessages.image(image(request.getName(), deps)))
+                  .build());
     }
   }
 
@@ -293,18 +292,17 @@ public final class EscrowOperations {
     public CompletableFuture<GetImageResponse> answer(
         GetImageRequest request, CommandOutcome outcome, Dependencies deps) {
       return deps.queries()
-          .read(
-              () -> {
-                StoredEscrowCopy image = image(request.getName(), deps);
-                byte[] content = deps.images().content(image);
-                if (content == null) {
-                  throw new RequestFailedException(RequestFailure.MATERIAL_UNREADABLE);
-                }
-                return GetImageResponse.newBuilder()
-                    .setImage(EscrowMessages.image(image))
-                    .setContent(UnsafeByteOperations.unsafeWrap(content))
-                    .build();
-              });
+          .read(() -> {
+            StoredEscrowCopy image = image(request.getName(), deps);
+            byte[] content = deps.images().content(image);
+            if (content == null) {
+              throw new RequestFailedException(RequestFailure.MATERIAL_UNREADABLE);
+            }
+            return GetImageResponse.newBuilder()
+                .setImage(EscrowMessages.image(image))
+                .setContent(UnsafeByteOperations.unsafeWrap(content))
+                .build();
+          });
     }
   }
 }

@@ -149,10 +149,9 @@ public final class EvidenceOperations {
   private static CompletableFuture<io.quorumkeep.v1.AuditRecord> kept(
       CommandOutcome outcome, Dependencies deps) {
     return deps.queries()
-        .read(
-            () ->
-                ListAuditRecordsOperation.unchained(
-                    deps.queries().keptRecords(outcome.sequence() - 1, 1).get(0)));
+        .read(() ->
+            ListAuditRecordsOperation.unchained(
+                deps.queries().keptRecords(outcome.sequence() - 1, 1).get(0)));
   }
 
   /** Something that the caller says. The response is the record of it, which is kept. */

@@ -41,11 +41,9 @@ final class ExtendKeyVersionOperation
     ExtendKeyVersionResponse response =
         OperationRegistry.showing(ExtendKeyVersionResponse.getDefaultInstance(), outcome);
     StateQueries queries = deps.queries();
-    return queries.read(
-        () ->
-            response.toBuilder()
-                .setVersion(
-                    KeyMessages.version(RequestRejectedException.valueOf(queries.key(name))))
-                .build());
+    return queries.read(() ->
+        response.toBuilder()
+            .setVersion(KeyMessages.version(RequestRejectedException.valueOf(queries.key(name))))
+            .build());
   }
 }

@@ -129,16 +129,15 @@ public final class FeatureGate {
     if (type.latest > level) {
       message.getAllFields().forEach((field, value) -> check(field, value, level));
     }
-    type.inside.forEach(
-        (field, inner) -> {
-          if (field.isRepeated()) {
-            for (int i = 0; i < message.getRepeatedFieldCount(field); i++) {
-              check(inner, (Message) message.getRepeatedField(field, i), level);
-            }
-          } else if (message.hasField(field)) {
-            check(inner, (Message) message.getField(field), level);
-          }
-        });
+    type.inside.forEach((field, inner) -> {
+      if (field.isRepeated()) {
+        for (int i = 0; i < message.getRepeatedFieldCount(field); i++) {
+          check(inner, (Message) message.getRepeatedField(field, i), level);
+        }
+      } else if (message.hasField(field)) {
+        check(inner, (Message) message.getField(field), level);
+      }
+    });
   }
 
   private static void check(FieldDescriptor field, Object value, int level) {

@@ -164,12 +164,11 @@ public final class GovernanceMessages {
             .setState(state(answer.status()));
     proposal
         .approvals()
-        .forEach(
-            approval ->
-                out.addApprovals(
-                    Approval.newBuilder()
-                        .setPrincipal(approval.principal().uri())
-                        .setTime(TimeMessages.of(approval.at()))));
+        .forEach(approval ->
+            out.addApprovals(
+                Approval.newBuilder()
+                    .setPrincipal(approval.principal().uri())
+                    .setTime(TimeMessages.of(approval.at()))));
     Proposal.Closing closing = proposal.closing();
     if (closing != null) {
       out.setCloseTime(TimeMessages.of(closing.at())).setCloser(closing.principal().uri());

@@ -88,14 +88,13 @@ public final class GrantOperations {
             .setPrincipal(visibility.principal().uri())
             .addAllGroups(visibility.grants().groups())
             .setTruncated(allowed.size() > MAX_RESOURCES);
-    allowed.forEach(
-        (resource, permissions) -> {
-          if (!permissions.isEmpty() && out.getAccessCount() < MAX_RESOURCES) {
-            out.addAccessBuilder()
-                .setResource(resource)
-                .addAllPermissionsValue(permissions.stream().map(Permission::number).toList());
-          }
-        });
+    allowed.forEach((resource, permissions) -> {
+      if (!permissions.isEmpty() && out.getAccessCount() < MAX_RESOURCES) {
+        out.addAccessBuilder()
+            .setResource(resource)
+            .addAllPermissionsValue(permissions.stream().map(Permission::number).toList());
+      }
+    });
     return out.build();
   }
 

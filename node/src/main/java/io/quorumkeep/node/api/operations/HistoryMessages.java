@@ -72,10 +72,9 @@ final class HistoryMessages {
       // How the connection was secured says nothing of the key.
       record.details().stream()
           .filter(detail -> !detail.name().equals(KeyExchange.DETAIL))
-          .forEach(
-              detail ->
-                  out.addDetails(
-                      AuditDetail.newBuilder().setName(detail.name()).setValue(detail.value())));
+          .forEach(detail ->
+              out.addDetails(
+                  AuditDetail.newBuilder().setName(detail.name()).setValue(detail.value())));
     }
     return out.build();
   }

@@ -58,9 +58,8 @@ public final class HistoryOperations {
           return (visibility, history) ->
               history
                   .events(name, after, page.size() + 1)
-                  .thenApply(
-                      found ->
-                          HistoryMessages.events(page, RequestRejectedException.valueOf(found)));
+                  .thenApply(found ->
+                      HistoryMessages.events(page, RequestRejectedException.valueOf(found)));
         });
     to.longQuestion(
         CheckAccessRequest.getDefaultInstance(),

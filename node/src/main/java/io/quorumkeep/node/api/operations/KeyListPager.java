@@ -69,10 +69,9 @@ record KeyListPager(PageRequest page, KeySearch search) {
       return Optional.of(asked);
     }
     return IntStream.range(0, search.wanted().shown() ? listed : 0)
-        .mapToObj(
-            i ->
-                Objects.requireNonNullElse(
-                    found.dates().get(i).lastUse(), found.keys().get(i).createdAt()))
+        .mapToObj(i ->
+            Objects.requireNonNullElse(
+                found.dates().get(i).lastUse(), found.keys().get(i).createdAt()))
         .min(Comparator.naturalOrder());
   }
 

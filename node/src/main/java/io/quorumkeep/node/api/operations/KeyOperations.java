@@ -88,11 +88,10 @@ public final class KeyOperations {
     to.change(
         ActivateKeyRequest.getDefaultInstance(),
         ActivateKeyResponse.getDefaultInstance(),
-        key(
-            request -> {
-              var unused = RequestFieldParser.reason(request.getReason());
-              return new KeyCommand.Activate(RequestFieldParser.keyName(request.getName()));
-            }));
+        key(request -> {
+          var unused = RequestFieldParser.reason(request.getReason());
+          return new KeyCommand.Activate(RequestFieldParser.keyName(request.getName()));
+        }));
     to.change(
         SuspendKeyRequest.getDefaultInstance(),
         SuspendKeyResponse.getDefaultInstance(),
@@ -124,13 +123,12 @@ public final class KeyOperations {
     to.change(
         DestroyKeyRequest.getDefaultInstance(),
         DestroyKeyResponse.getDefaultInstance(),
-        key(
-            request -> {
-              KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
-              String proposal = RequestFieldParser.optionalProposal(request.getProposal());
-              String reason = RequestFieldParser.reason(request.getReason());
-              return new KeyCommand.Destroy(name.key(), name.version(), proposal, reason);
-            }));
+        key(request -> {
+          KeyVersionName name = RequestFieldParser.keyVersionName(request.getName());
+          String proposal = RequestFieldParser.optionalProposal(request.getProposal());
+          String reason = RequestFieldParser.reason(request.getReason());
+          return new KeyCommand.Destroy(name.key(), name.version(), proposal, reason);
+        }));
     // A response that may lag is allowed to be up to date.
     to.question(
         GetKeyRequest.getDefaultInstance(),
@@ -376,11 +374,10 @@ public final class KeyOperations {
       }
       Key key = (Key) Objects.requireNonNull(outcome.resource());
       return deps.queries()
-          .read(
-              () ->
-                  response.toBuilder()
-                      .addAllWarnings(new KmipWarnings(deps.queries()).afterRotation(key))
-                      .build());
+          .read(() ->
+              response.toBuilder()
+                  .addAllWarnings(new KmipWarnings(deps.queries()).afterRotation(key))
+                  .build());
     }
   }
 
@@ -439,16 +436,15 @@ public final class KeyOperations {
         ScheduleDestructionRequest request, CommandOutcome outcome, Dependencies deps) {
       Key key = (Key) Objects.requireNonNull(outcome.resource());
       return deps.queries()
-          .read(
-              () ->
-                  ScheduleDestructionResponse.newBuilder()
-                      .setKey(KeyMessages.key(key))
-                      .setVersion(
-                          KeyMessages.version(
-                              RequestRejectedException.valueOf(
-                                  deps.queries()
-                                      .key(RequestFieldParser.keyVersionName(request.getName())))))
-                      .build());
+          .read(() ->
+              ScheduleDestructionResponse.newBuilder()
+                  .setKey(KeyMessages.key(key))
+                  .setVersion(
+                      KeyMessages.version(
+                          RequestRejectedException.valueOf(
+                              deps.queries()
+                                  .key(RequestFieldParser.keyVersionName(request.getName())))))
+                  .build());
     }
   }
 
@@ -467,11 +463,10 @@ public final class KeyOperations {
       CancelDestructionResponse response =
           OperationRegistry.showing(CancelDestructionResponse.getDefaultInstance(), outcome);
       return deps.queries()
-          .read(
-              () ->
-                  response.toBuilder()
-                      .addAllWarnings(new KmipWarnings(deps.queries()).afterCancellation(name))
-                      .build());
+          .read(() ->
+              response.toBuilder()
+                  .addAllWarnings(new KmipWarnings(deps.queries()).afterCancellation(name))
+                  .build());
     }
   }
 }

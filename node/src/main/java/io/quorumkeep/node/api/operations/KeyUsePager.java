@@ -47,9 +47,8 @@ record KeyUsePager(PageRequest page, KeyName key, Instant since, @Nullable Insta
     found.users().forEach((user, tally) -> out.addUses(message(user, tally)));
     found
         .days()
-        .forEach(
-            (day, count) ->
-                out.addDays(DailyUses.newBuilder().setDay(TimeMessages.of(day)).setCount(count)));
+        .forEach((day, count) ->
+            out.addDays(DailyUses.newBuilder().setDay(TimeMessages.of(day)).setCount(count)));
     return out.build();
   }
 

@@ -50,11 +50,10 @@ record KmipWarnings(StateQueries queries) {
     KeyVersion version = found.version();
     return queries.history().namesBeforeDestruction(name.key(), version.number()).stream()
         .filter(each -> !VersionAttribute.namesIn(version.attributes()).contains(each))
-        .map(
-            each ->
-                "another version has taken the Name \""
-                    + each
-                    + "\", so KMIP clients do not find this one by it.")
+        .map(each ->
+            "another version has taken the Name \""
+                + each
+                + "\", so KMIP clients do not find this one by it.")
         .toList();
   }
 }

@@ -22,10 +22,7 @@ final class LiftSealOperation
       LiftSealRequest request, CommandOutcome outcome, SealOperations.Dependencies deps) {
     return deps.seals()
         .settled()
-        .thenApply(
-            done ->
-                LiftSealResponse.newBuilder()
-                    .setStatus(UnsealOperation.status(deps.shares()))
-                    .build());
+        .thenApply(done ->
+            LiftSealResponse.newBuilder().setStatus(UnsealOperation.status(deps.shares())).build());
   }
 }

@@ -138,19 +138,18 @@ public final class PlanOperations {
       }
     }
     Map<String, GrantOverrides.ManualChange> overrides = simulator.overrides(valid.keySet());
-    valid.forEach(
-        (id, result) -> {
-          result.addAllWarnings(simulator.whyUnmatched(id, callers));
-          GrantOverrides.ManualChange manual = overrides.get(id);
-          if (manual != null) {
-            result
-                .getOverrideBuilder()
-                .setPrincipal(manual.principal())
-                .setTime(TimeMessages.of(manual.time()))
-                .setReason(manual.reason())
-                .setReplaced(manual.replaced());
-          }
-        });
+    valid.forEach((id, result) -> {
+      result.addAllWarnings(simulator.whyUnmatched(id, callers));
+      GrantOverrides.ManualChange manual = overrides.get(id);
+      if (manual != null) {
+        result
+            .getOverrideBuilder()
+            .setPrincipal(manual.principal())
+            .setTime(TimeMessages.of(manual.time()))
+            .setReason(manual.reason())
+            .setReplaced(manual.replaced());
+      }
+    });
   }
 
   /** Reads a change with the operation that would execute it. */
@@ -203,15 +202,14 @@ public final class PlanOperations {
     TimeMessages.ifAny(run.page().coverage().heldSince(), response::setHeldSinceTime);
     found
         .callers()
-        .forEach(
-            (caller, tally) ->
-                response
-                    .addRefusedBuilder()
-                    .setPrincipal(caller.principal())
-                    .setOperation(caller.operation())
-                    .setResource(caller.key())
-                    .setCount(tally.count())
-                    .setLastTime(TimeMessages.of(tally.lastTime())));
+        .forEach((caller, tally) ->
+            response
+                .addRefusedBuilder()
+                .setPrincipal(caller.principal())
+                .setOperation(caller.operation())
+                .setResource(caller.key())
+                .setCount(tally.count())
+                .setLastTime(TimeMessages.of(tally.lastTime())));
     return response.build();
   }
 

@@ -46,14 +46,13 @@ public final class PrincipalLengthCheck {
     }
     request
         .getAllFields()
-        .forEach(
-            (field, value) -> {
-              if (value instanceof Message part) {
-                check(part, level);
-              } else if (field.getName().equals(FIELD) && value instanceof String text) {
-                checkPattern(text, level);
-              }
-            });
+        .forEach((field, value) -> {
+          if (value instanceof Message part) {
+            check(part, level);
+          } else if (field.getName().equals(FIELD) && value instanceof String text) {
+            checkPattern(text, level);
+          }
+        });
   }
 
   private static void checkPattern(String text, int level) {

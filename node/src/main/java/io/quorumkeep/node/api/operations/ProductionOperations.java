@@ -167,13 +167,11 @@ public final class ProductionOperations {
     public CompletableFuture<AcceptGapResponse> answer(
         AcceptGapRequest request, CommandOutcome outcome, Dependencies deps) {
       StateQueries queries = deps.queries();
-      return queries.read(
-          () ->
-              AcceptGapResponse.newBuilder()
-                  .setAcceptance(
-                      message(
-                          GapAcceptance.of(queries.keptRecords(outcome.sequence() - 1, 1).get(0))))
-                  .build());
+      return queries.read(() ->
+          AcceptGapResponse.newBuilder()
+              .setAcceptance(
+                  message(GapAcceptance.of(queries.keptRecords(outcome.sequence() - 1, 1).get(0))))
+              .build());
     }
   }
 }

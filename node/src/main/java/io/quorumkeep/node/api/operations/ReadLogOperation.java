@@ -33,17 +33,16 @@ final class ReadLogOperation
   public CompletableFuture<ReadLogResponse> poll(
       ReadLogRequest request, Principal caller, BackupLogFeed feed) {
     return feed.read(caller, cursor(request), request.getAwaitChange())
-        .thenApply(
-            result ->
-                ReadLogResponse.newBuilder()
-                    .setClusterId(result.clusterId())
-                    .setChunk(result.chunk())
-                    .setSealedKeys(result.sealedKeys())
-                    .setFeatureLevel(feed.featureLevel())
-                    .setMore(result.status() == BackupLogFeed.Status.MORE)
-                    .setPurged(result.status() == BackupLogFeed.Status.PURGED)
-                    .setDiverged(result.status() == BackupLogFeed.Status.DIVERGED)
-                    .build());
+        .thenApply(result ->
+            ReadLogResponse.newBuilder()
+                .setClusterId(result.clusterId())
+                .setChunk(result.chunk())
+                .setSealedKeys(result.sealedKeys())
+                .setFeatureLevel(feed.featureLevel())
+                .setMore(result.status() == BackupLogFeed.Status.MORE)
+                .setPurged(result.status() == BackupLogFeed.Status.PURGED)
+                .setDiverged(result.status() == BackupLogFeed.Status.DIVERGED)
+                .build());
   }
 
   private static BackupLogFeed.Cursor cursor(ReadLogRequest request) {

@@ -180,14 +180,13 @@ public final class RequestFieldParser {
     }
     List<Label> sorted = new ArrayList<>(labels.size());
     new TreeMap<>(labels)
-        .forEach(
-            (name, value) -> {
-              try {
-                sorted.add(new Label(name, value));
-              } catch (IllegalArgumentException e) {
-                throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "labels", e);
-              }
-            });
+        .forEach((name, value) -> {
+          try {
+            sorted.add(new Label(name, value));
+          } catch (IllegalArgumentException e) {
+            throw RequestRejectedException.ofField(ErrorCatalog.INVALID_ARGUMENT, "labels", e);
+          }
+        });
     return sorted;
   }
 

@@ -22,11 +22,10 @@ final class SealClusterOperation
       SealRequest request, CommandOutcome outcome, SealOperations.Dependencies deps) {
     return deps.seals()
         .confirm()
-        .thenApply(
-            report ->
-                SealResponse.newBuilder()
-                    .addAllSealedNodes(report.done())
-                    .addAllUnconfirmedNodes(report.unconfirmed())
-                    .build());
+        .thenApply(report ->
+            SealResponse.newBuilder()
+                .addAllSealedNodes(report.done())
+                .addAllUnconfirmedNodes(report.unconfirmed())
+                .build());
   }
 }

@@ -53,11 +53,10 @@ public final class SealOperations {
   private static CompletableFuture<RotateRootKeysResponse> rotateRootKeys(Dependencies deps) {
     return deps.seals()
         .rotateRootKeys()
-        .thenApply(
-            report ->
-                RotateRootKeysResponse.newBuilder()
-                    .addAllRotatedNodes(report.done())
-                    .addAllUnconfirmedNodes(report.unconfirmed())
-                    .build());
+        .thenApply(report ->
+            RotateRootKeysResponse.newBuilder()
+                .addAllRotatedNodes(report.done())
+                .addAllUnconfirmedNodes(report.unconfirmed())
+                .build());
   }
 }

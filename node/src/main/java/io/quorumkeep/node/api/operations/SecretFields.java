@@ -41,11 +41,10 @@ public final class SecretFields {
   /** No response of the API holds a message of its own type, so this ends. */
   private static List<FieldDescriptor> withSecrets(Descriptor type) {
     return type.getFields().stream()
-        .filter(
-            field ->
-                field.getOptions().getExtension(OptionsProto.secret)
-                    || (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                        && !withSecrets(field.getMessageType()).isEmpty()))
+        .filter(field ->
+            field.getOptions().getExtension(OptionsProto.secret)
+                || (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                    && !withSecrets(field.getMessageType()).isEmpty()))
         .toList();
   }
 

@@ -26,22 +26,21 @@ final class UnsealOperation
       UnsealRequest request, SealOperations.Dependencies deps) {
     return deps.shares()
         .enter(request.getShare().toByteArray())
-        .handle(
-            (entered, failure) -> {
-              if (failure != null) {
-                throw refusal(failure);
-              }
-              UnsealResponse answer =
-                  UnsealResponse.newBuilder().setStatus(status(deps.shares())).build();
-              return new Done<>(
-                  answer,
-                  entered.number() == 0
-                      ? null
-                      : UnsealRequest.newBuilder()
-                          .setShareNumber(entered.number())
-                          .setLiftedSeal(entered.liftedSeal())
-                          .build());
-            });
+        .handle((entered, failure) -> {
+          if (failure != null) {
+            throw refusal(failure);
+          }
+          UnsealResponse answer =
+              UnsealResponse.newBuilder().setStatus(status(deps.shares())).build();
+          return new Done<>(
+              answer,
+              entered.number() == 0
+                  ? null
+                  : UnsealRequest.newBuilder()
+                      .setShareNumber(entered.number())
+                      .setLiftedSeal(entered.liftedSeal())
+                      .build());
+        });
   }
 
   /** Enough shares are a right of their own, so they also lift a seal by command. */

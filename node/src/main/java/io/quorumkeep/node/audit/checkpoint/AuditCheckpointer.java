@@ -125,12 +125,11 @@ public final class AuditCheckpointer {
         && state.checkpoint().isOutdated(state.cluster().auditHead().sequence(), time.now())) {
       loop.await(
           signNow()
-              .thenAccept(
-                  outcome -> {
-                    if (outcome.rejection() != null) {
-                      LOG.warn("no checkpoint was signed: {}", outcome.rejection());
-                    }
-                  }),
+              .thenAccept(outcome -> {
+                if (outcome.rejection() != null) {
+                  LOG.warn("no checkpoint was signed: {}", outcome.rejection());
+                }
+              }),
           failure -> LOG.warn("no checkpoint was signed; retrying: {}", failure.toString()));
     }
   }
@@ -152,15 +151,14 @@ public final class AuditCheckpointer {
     if (waiting != null) {
       var unused =
           attempt(MAX_ATTEMPTS)
-              .whenComplete(
-                  (outcome, failure) -> {
-                    scheduler.after(PAUSE, this::work);
-                    if (failure == null) {
-                      waiting.complete(outcome);
-                    } else {
-                      waiting.completeExceptionally(failure);
-                    }
-                  });
+              .whenComplete((outcome, failure) -> {
+                scheduler.after(PAUSE, this::work);
+                if (failure == null) {
+                  waiting.complete(outcome);
+                } else {
+                  waiting.completeExceptionally(failure);
+                }
+              });
     }
   }
 

@@ -121,15 +121,14 @@ public final class CheckpointSigner {
   private byte[] lend(
       CheckpointToSign.Signer signer, Function<SecretBytes, byte @Nullable []> borrower) {
     materials.requireTested(signer.kind().algorithm());
-    return materials.use(
-        () -> {
-          try (SecretBytes material = materials.openOrNull(use(signer))) {
-            if (material == null) {
-              throw new RequestFailedException(materials.unopened(signer.version()));
-            }
-            return Objects.requireNonNull(borrower.apply(material));
-          }
-        });
+    return materials.use(() -> {
+      try (SecretBytes material = materials.openOrNull(use(signer))) {
+        if (material == null) {
+          throw new RequestFailedException(materials.unopened(signer.version()));
+        }
+        return Objects.requireNonNull(borrower.apply(material));
+      }
+    });
   }
 
   private static KeyUseResult.Allowed use(CheckpointToSign.Signer signer) {

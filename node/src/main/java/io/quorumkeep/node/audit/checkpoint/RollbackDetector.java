@@ -111,11 +111,10 @@ public final class RollbackDetector implements AdmissionControl {
   /** One sentence for each witness that failed at the last call, or has not responded yet. */
   public List<String> witnessProblems() {
     return links().stream()
-        .map(
-            link ->
-                link.isHeard() || link.trouble().isPresent()
-                    ? link.trouble()
-                    : Optional.of("the witness " + link.key().name() + " has not responded yet"))
+        .map(link ->
+            link.isHeard() || link.trouble().isPresent()
+                ? link.trouble()
+                : Optional.of("the witness " + link.key().name() + " has not responded yet"))
         .flatMap(Optional::stream)
         .toList();
   }

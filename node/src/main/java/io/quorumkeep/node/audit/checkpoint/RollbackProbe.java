@@ -161,11 +161,10 @@ final class RollbackProbe {
   private CompletableFuture<Optional<String>> distrust(Answer.Distrusted answer) {
     return checkpointer
         .keys()
-        .handle(
-            (keys, failure) -> {
-              String key = failure == null && !keys.isEmpty() ? "" + keys.get(0) : "unavailable";
-              throw new IllegalStateException(answer.advice() + ". The cluster's key is " + key);
-            });
+        .handle((keys, failure) -> {
+          String key = failure == null && !keys.isEmpty() ? "" + keys.get(0) : "unavailable";
+          throw new IllegalStateException(answer.advice() + ". The cluster's key is " + key);
+        });
   }
 
   private static long sizeOf(@Nullable SignedNote note) {

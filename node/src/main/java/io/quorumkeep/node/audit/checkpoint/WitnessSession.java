@@ -109,15 +109,14 @@ final class WitnessSession {
   CompletableFuture<Answer> submit(long oldSize, List<byte[]> proof, SignedNote note) {
     return witness
         .add(oldSize, proof, note)
-        .thenCompose(
-            answer ->
-                answer instanceof Answer.Replaced notice
-                    ? CompletableFuture.supplyAsync(
-                        () -> {
-                          throw fence(notice);
-                        },
-                        scheduler)
-                    : CompletableFuture.completedFuture(answer));
+        .thenCompose(answer ->
+            answer instanceof Answer.Replaced notice
+                ? CompletableFuture.supplyAsync(
+                    () -> {
+                      throw fence(notice);
+                    },
+                    scheduler)
+                : CompletableFuture.completedFuture(answer));
   }
 
   private IllegalStateException fence(Answer.Replaced answer) {

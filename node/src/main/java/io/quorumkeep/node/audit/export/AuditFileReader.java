@@ -71,13 +71,12 @@ public final class AuditFileReader {
     try (Stream<Path> all =
         Files.list(isDirectory ? path : Objects.requireNonNull(path.getParent()))) {
       return all.filter(Files::isRegularFile)
-          .filter(
-              file -> {
-                String name = file.getFileName().toString();
-                return isDirectory
-                    ? name.contains(".ndjson") && !name.contains("checkpoint")
-                    : file.equals(path) || name.startsWith(rotated);
-              })
+          .filter(file -> {
+            String name = file.getFileName().toString();
+            return isDirectory
+                ? name.contains(".ndjson") && !name.contains("checkpoint")
+                : file.equals(path) || name.startsWith(rotated);
+          })
           .toList();
     }
   }

@@ -87,24 +87,22 @@ public final class AuditPublisher {
   /** Begins to publish, from whatever the sink holds by then. The term is only for the log. */
   public void start(long term) {
     started = true;
-    executor.execute(
-        () -> {
-          LOG.info("starting to publish audit records, term {}", term);
-          worked();
-          reopenLater();
-          step();
-        });
+    executor.execute(() -> {
+      LOG.info("starting to publish audit records, term {}", term);
+      worked();
+      reopenLater();
+      step();
+    });
   }
 
   /** Ends publishing after the append that is running. The sink is closed when this completes. */
   public CompletableFuture<Void> stop() {
     started = false;
     CompletableFuture<Void> done = new CompletableFuture<>();
-    executor.execute(
-        () -> {
-          halt();
-          done.complete(null);
-        });
+    executor.execute(() -> {
+      halt();
+      done.complete(null);
+    });
     return done;
   }
 
@@ -120,13 +118,12 @@ public final class AuditPublisher {
   /** There may be something new in the store. Cheap; to be called when an entry is confirmed. */
   public void wake() {
     if (started && wakeQueued.compareAndSet(false, true)) {
-      executor.execute(
-          () -> {
-            wakeQueued.set(false);
-            if (mayBeWoken) {
-              step();
-            }
-          });
+      executor.execute(() -> {
+        wakeQueued.set(false);
+        if (mayBeWoken) {
+          step();
+        }
+      });
     }
   }
 
@@ -286,12 +283,11 @@ public final class AuditPublisher {
     timer.after(
         REOPEN,
         () ->
-            executor.execute(
-                () -> {
-                  if (opening == openings) {
-                    reopenLater();
-                  }
-                }));
+            executor.execute(() -> {
+              if (opening == openings) {
+                reopenLater();
+              }
+            }));
   }
 
   private void reopenLater() {

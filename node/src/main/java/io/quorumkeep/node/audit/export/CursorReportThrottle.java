@@ -42,11 +42,10 @@ final class CursorReportThrottle {
               () ->
                   drive
                       .executor()
-                      .execute(
-                          () -> {
-                            timed = false;
-                            flush();
-                          }));
+                      .execute(() -> {
+                        timed = false;
+                        flush();
+                      }));
     }
   }
 

@@ -31,9 +31,8 @@ public record PublishedRecord(String clusterId, AuditRecord record, ChainHead af
     int decision = own.path("decision").asInt();
     List<Detail> details = new ArrayList<>();
     own.path("details")
-        .forEach(
-            each ->
-                details.add(new Detail(each.path("name").asText(), each.path("value").asText())));
+        .forEach(each ->
+            details.add(new Detail(each.path("name").asText(), each.path("value").asText())));
     AuditDecision decided =
         Stream.of(AuditDecision.values())
             .filter(each -> each.number() == decision && sequence > 0)

@@ -74,11 +74,10 @@ public final class HttpWitnessClient implements WitnessClient {
   public CompletableFuture<Optional<SignedNote>> last(String origin) {
     return client
         .send(HttpRequest.newBuilder(URI.create(prefix + hash(origin) + "/checkpoint")))
-        .thenApply(
-            response ->
-                response.statusCode() == NOT_FOUND && response.body().startsWith(NONE_SIGNED)
-                    ? Optional.empty()
-                    : Optional.of(SignedNote.parse(good(response))));
+        .thenApply(response ->
+            response.statusCode() == NOT_FOUND && response.body().startsWith(NONE_SIGNED)
+                ? Optional.empty()
+                : Optional.of(SignedNote.parse(good(response))));
   }
 
   @Override
@@ -99,11 +98,10 @@ public final class HttpWitnessClient implements WitnessClient {
   public CompletableFuture<Optional<SignedNote>> lastOfThisName() {
     return client
         .send(HttpRequest.newBuilder(URI.create(prefix + "named/" + nameHash)))
-        .thenApply(
-            response ->
-                NO_SUCH_RESOURCE.contains(response.statusCode())
-                    ? Optional.empty()
-                    : Optional.of(SignedNote.parse(good(response))));
+        .thenApply(response ->
+            NO_SUCH_RESOURCE.contains(response.statusCode())
+                ? Optional.empty()
+                : Optional.of(SignedNote.parse(good(response))));
   }
 
   /** Tells the witness that a cluster was replaced. Fails unless it confirms with its signature. */
@@ -113,18 +111,16 @@ public final class HttpWitnessClient implements WitnessClient {
         .send(
             HttpRequest.newBuilder(URI.create(prefix + "add-successor"))
                 .POST(HttpRequest.BodyPublishers.ofString(notice.toString(), UTF_8)))
-        .thenAccept(
-            response -> {
-              int status = response.statusCode();
-              if (NO_SUCH_RESOURCE.contains(status)) {
-                throw new IllegalStateException(
-                    status == FORBIDDEN
-                        ? "it does not trust the old cluster's checkpoint keys"
-                        : "it does not support successor notices (status " + status + ")");
-              }
-              var unused =
-                  new Answer.Replaced(SignedNote.parse(good(response))).verify(key, origin);
-            });
+        .thenAccept(response -> {
+          int status = response.statusCode();
+          if (NO_SUCH_RESOURCE.contains(status)) {
+            throw new IllegalStateException(
+                status == FORBIDDEN
+                    ? "it does not trust the old cluster's checkpoint keys"
+                    : "it does not support successor notices (status " + status + ")");
+          }
+          var unused = new Answer.Replaced(SignedNote.parse(good(response))).verify(key, origin);
+        });
   }
 
   private static String hash(String text) {

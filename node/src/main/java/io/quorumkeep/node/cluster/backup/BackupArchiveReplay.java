@@ -137,10 +137,8 @@ public final class BackupArchiveReplay {
     return bases.stream()
         .filter(base -> point.includes(ArchivePosition.of(base.description())))
         .reduce((older, newer) -> newer)
-        .orElseThrow(
-            () ->
-                new BackupException(
-                    "the earliest point that can be restored is " + describe(start)));
+        .orElseThrow(() ->
+            new BackupException("the earliest point that can be restored is " + describe(start)));
   }
 
   /** Empty if the archive has lost its ID, which a restore does not need. */
@@ -341,12 +339,11 @@ public final class BackupArchiveReplay {
     SortedMap<Integer, String> needed =
         state.erasure().needed().headMap(state.erasure().epoch() + 1);
     secrets.epochs().stream().filter(epoch -> !needed.containsKey(epoch)).forEach(secrets::remove);
-    needed.forEach(
-        (epoch, fingerprint) -> {
-          if (!secrets.has(epoch, state.facts().clusterId(), fingerprint)) {
-            throw missingSecret(epoch);
-          }
-        });
+    needed.forEach((epoch, fingerprint) -> {
+      if (!secrets.has(epoch, state.facts().clusterId(), fingerprint)) {
+        throw missingSecret(epoch);
+      }
+    });
   }
 
   private static BackupException missingSecret(int epoch) {

@@ -221,11 +221,10 @@ public final class BackupLogFeed {
 
   /** Ends all waits, and zeroizes the log key. */
   public void stop() {
-    waiters.forEach(
-        waiter ->
-            waiter
-                .due()
-                .completeExceptionally(new RequestFailedException(RequestFailure.SHUTTING_DOWN)));
+    waiters.forEach(waiter ->
+        waiter
+            .due()
+            .completeExceptionally(new RequestFailedException(RequestFailure.SHUTTING_DOWN)));
     encryptor.close();
   }
 }

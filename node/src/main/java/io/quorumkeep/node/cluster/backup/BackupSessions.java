@@ -165,15 +165,14 @@ public final class BackupSessions {
     List<Integer> epochs = new ArrayList<>();
     erasure
         .secrets()
-        .forEach(
-            (epoch, fingerprint) -> {
-              if (epoch == erasure.epoch() || erasure.materials().byEpoch().containsKey(epoch)) {
-                if (!deps.secrets().has(epoch, facts.clusterId(), fingerprint)) {
-                  throw new RequestFailedException(RequestFailure.SEALED);
-                }
-                epochs.add(epoch);
-              }
-            });
+        .forEach((epoch, fingerprint) -> {
+          if (epoch == erasure.epoch() || erasure.materials().byEpoch().containsKey(epoch)) {
+            if (!deps.secrets().has(epoch, facts.clusterId(), fingerprint)) {
+              throw new RequestFailedException(RequestFailure.SEALED);
+            }
+            epochs.add(epoch);
+          }
+        });
     return new BackupDescription(
         facts.clusterId(),
         deps.cluster(),
@@ -230,14 +229,13 @@ public final class BackupSessions {
         ? CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.SHUTTING_DOWN))
         : peers
             .call(new PeerId(owner), METHOD, ByteString.copyFromUtf8(name + " " + part), TIMEOUT)
-            .handle(
-                (answer, failure) -> {
-                  if (failure != null) {
-                    LOG.debug("{} did not return a part of its backup", owner, failure);
-                    throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN);
-                  }
-                  return Chunk.decode(answer);
-                });
+            .handle((answer, failure) -> {
+              if (failure != null) {
+                LOG.debug("{} did not return a part of its backup", owner, failure);
+                throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN);
+              }
+              return Chunk.decode(answer);
+            });
   }
 
   /** Answers {@link #METHOD}. */

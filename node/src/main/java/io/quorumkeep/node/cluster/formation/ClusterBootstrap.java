@@ -126,18 +126,17 @@ public final class ClusterBootstrap {
     PollingLoop loop =
         new PollingLoop(
             scheduler, () -> isElectingItself(raft.log()) ? ELECTION_INTERVAL : INTERVAL);
-    loop.start(
-        () -> {
-          try {
-            if (step(raft.log(), raft.channel())) {
-              loop.stop();
-              formed.run();
-            }
-          } catch (InterruptedException e) {
-            loop.stop();
-            Thread.currentThread().interrupt();
-          }
-        });
+    loop.start(() -> {
+      try {
+        if (step(raft.log(), raft.channel())) {
+          loop.stop();
+          formed.run();
+        }
+      } catch (InterruptedException e) {
+        loop.stop();
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   /**
@@ -286,13 +285,12 @@ public final class ClusterBootstrap {
       CompletableFuture<ByteString> stored =
           channel
               .call(peer, KEY_METHOD, ByteString.EMPTY, TIMEOUT)
-              .thenCompose(
-                  key ->
-                      channel.call(
-                          peer,
-                          OFFER_METHOD,
-                          UnsafeByteOperations.unsafeWrap(keyring.offer(term, key.toByteArray())),
-                          TIMEOUT));
+              .thenCompose(key ->
+                  channel.call(
+                      peer,
+                      OFFER_METHOD,
+                      UnsafeByteOperations.unsafeWrap(keyring.offer(term, key.toByteArray())),
+                      TIMEOUT));
       ByteString answer = await(stored, TIMEOUT.multipliedBy(2));
       String text = answer == null ? "" : answer.toStringUtf8();
       if (text.equals(fingerprint)) {

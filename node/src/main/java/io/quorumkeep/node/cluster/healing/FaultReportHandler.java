@@ -98,15 +98,14 @@ public final class FaultReportHandler implements PeerChannel.OpenHandler {
    */
   public Map<String, String> faults(Map<String, Instant> lastHeard) {
     Map<String, String> faults = new TreeMap<>();
-    reports.forEach(
-        (member, report) -> {
-          Instant reported = deps.time().now().minusNanos(deps.time().nanos() - report.atNanos());
-          if (lastHeard.getOrDefault(member, Instant.MIN).isAfter(reported)) {
-            reports.remove(member, report);
-          } else {
-            faults.put(member, report.text());
-          }
-        });
+    reports.forEach((member, report) -> {
+      Instant reported = deps.time().now().minusNanos(deps.time().nanos() - report.atNanos());
+      if (lastHeard.getOrDefault(member, Instant.MIN).isAfter(reported)) {
+        reports.remove(member, report);
+      } else {
+        faults.put(member, report.text());
+      }
+    });
     return faults;
   }
 
@@ -142,19 +141,18 @@ public final class FaultReportHandler implements PeerChannel.OpenHandler {
     deps.membership()
         .get()
         .members()
-        .forEach(
-            (name, member) -> {
-              PeerId id = new PeerId(name);
-              if (member.state() == MemberState.JOINING
-                  && members.stream().map(Peer::id).noneMatch(id::equals)) {
-                members.add(
-                    new Peer(
-                        id,
-                        member.contact().peerAddress(),
-                        member.contact().clientAddress(),
-                        /* voter= */ false));
-              }
-            });
+        .forEach((name, member) -> {
+          PeerId id = new PeerId(name);
+          if (member.state() == MemberState.JOINING
+              && members.stream().map(Peer::id).noneMatch(id::equals)) {
+            members.add(
+                new Peer(
+                    id,
+                    member.contact().peerAddress(),
+                    member.contact().clientAddress(),
+                    /* voter= */ false));
+          }
+        });
     return members;
   }
 }

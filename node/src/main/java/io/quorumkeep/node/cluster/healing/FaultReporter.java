@@ -74,11 +74,10 @@ public final class FaultReporter {
         .call(peer, FaultReportHandler.METHOD, request.toByteString(), TIMEOUT)
         .thenApply(FaultReporter::parse)
         .thenAccept(onResponse)
-        .exceptionally(
-            failure -> {
-              LOG.debug("{} did not respond to the fault report", peer, failure);
-              return null;
-            });
+        .exceptionally(failure -> {
+          LOG.debug("{} did not respond to the fault report", peer, failure);
+          return null;
+        });
   }
 
   private static FaultResponse parse(ByteString response) {

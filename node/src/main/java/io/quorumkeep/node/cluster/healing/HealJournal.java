@@ -59,11 +59,10 @@ public final class HealJournal {
 
   public Optional<Rejoin> rejoin() {
     return read(rejoinFile)
-        .map(
-            lines ->
-                new Rejoin(
-                    decodeFault(rejoinFile, lines),
-                    parse(rejoinFile, lines.stream().skip(1), HealJournal::parseMember)));
+        .map(lines ->
+            new Rejoin(
+                decodeFault(rejoinFile, lines),
+                parse(rejoinFile, lines.stream().skip(1), HealJournal::parseMember)));
   }
 
   /** When the healed faults were detected, oldest first. */
@@ -112,12 +111,11 @@ public final class HealJournal {
   private static ReplicaFault decodeFault(Path file, List<String> lines) {
     return parse(file, lines.stream().limit(1), HealJournal::parseFault).stream()
         .findFirst()
-        .orElseGet(
-            () ->
-                new ReplicaFault(
-                    ReplicaFault.Kind.DAMAGED,
-                    Instant.ofEpochMilli(file.toFile().lastModified()),
-                    file + " is malformed"));
+        .orElseGet(() ->
+            new ReplicaFault(
+                ReplicaFault.Kind.DAMAGED,
+                Instant.ofEpochMilli(file.toFile().lastModified()),
+                file + " is malformed"));
   }
 
   private static ReplicaFault parseFault(String line) {

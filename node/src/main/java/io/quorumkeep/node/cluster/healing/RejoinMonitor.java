@@ -48,16 +48,13 @@ public final class RejoinMonitor {
       return;
     }
     PollingLoop loop = new PollingLoop(scheduler, POLL_INTERVAL);
-    loop.start(
-        () -> {
-          if (!sealed.getAsBoolean()) {
-            loop.await(
-                faults
-                    .auditHeal(self, pending.fault())
-                    .thenRunAsync(() -> complete(loop), scheduler),
-                failure -> LOG.debug("this node has not caught up yet", failure));
-          }
-        });
+    loop.start(() -> {
+      if (!sealed.getAsBoolean()) {
+        loop.await(
+            faults.auditHeal(self, pending.fault()).thenRunAsync(() -> complete(loop), scheduler),
+            failure -> LOG.debug("this node has not caught up yet", failure));
+      }
+    });
   }
 
   private void complete(PollingLoop loop) {

@@ -85,11 +85,10 @@ public final class ClockSkewMonitor implements LogClock {
   /** Begins to ask the others. */
   public void start(PeerChannel channel) {
     long started = time.nanos();
-    loop.start(
-        () -> {
-          waitsForListeners = time.nanos() - started < WAIT_FOR_LISTENERS.toNanos();
-          poll(channel);
-        });
+    loop.start(() -> {
+      waitsForListeners = time.nanos() - started < WAIT_FOR_LISTENERS.toNanos();
+      poll(channel);
+    });
   }
 
   public void stop() {
@@ -166,16 +165,15 @@ public final class ClockSkewMonitor implements LogClock {
     var unused =
         channel
             .call(member, METHOD, ByteString.EMPTY, LONGEST_CALL)
-            .whenComplete(
-                (answer, failure) -> {
-                  long answered = time.nanos();
-                  if (failure != null || answer.size() != Long.BYTES) {
-                    LOG.debug("{} did not report its time", member, failure);
-                  } else if (answered - asked <= LONGEST_CALL.toNanos()) {
-                    Instant shown = Instant.ofEpochMilli(answer.asReadOnlyByteBuffer().getLong());
-                    readings.put(member, ClockReading.of(shown, asked, answered));
-                  }
-                });
+            .whenComplete((answer, failure) -> {
+              long answered = time.nanos();
+              if (failure != null || answer.size() != Long.BYTES) {
+                LOG.debug("{} did not report its time", member, failure);
+              } else if (answered - asked <= LONGEST_CALL.toNanos()) {
+                Instant shown = Instant.ofEpochMilli(answer.asReadOnlyByteBuffer().getLong());
+                readings.put(member, ClockReading.of(shown, asked, answered));
+              }
+            });
   }
 
   /** Logs when a dispute begins and ends; members that are down are no matter of clocks. */

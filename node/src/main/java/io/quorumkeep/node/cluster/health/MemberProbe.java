@@ -46,16 +46,15 @@ public final class MemberProbe {
     var unused =
         channel
             .call(member, METHOD, ByteString.EMPTY, TIMEOUT)
-            .whenComplete(
-                (answer, failure) -> {
-                  if (failure != null) {
-                    LOG.debug("{} did not respond to a probe", member, failure);
-                  } else if (answer.isEmpty()) {
-                    deniedAtNanos.put(member, time.nanos());
-                  } else {
-                    deniedAtNanos.remove(member);
-                  }
-                });
+            .whenComplete((answer, failure) -> {
+              if (failure != null) {
+                LOG.debug("{} did not respond to a probe", member, failure);
+              } else if (answer.isEmpty()) {
+                deniedAtNanos.put(member, time.nanos());
+              } else {
+                deniedAtNanos.remove(member);
+              }
+            });
   }
 
   /** Whether a member has responded lately that it does not know this node. */

@@ -77,11 +77,10 @@ final class AddressBook {
   /** Each other node with its addresses, for an operator. */
   String describe(List<Peer> members) {
     return candidates(members).stream()
-        .map(
-            addresses ->
-                addresses.stream()
-                    .map(Peer::peerAddress)
-                    .collect(Collectors.joining(" or ", addresses.get(0).id() + " at ", "")))
+        .map(addresses ->
+            addresses.stream()
+                .map(Peer::peerAddress)
+                .collect(Collectors.joining(" or ", addresses.get(0).id() + " at ", "")))
         .collect(Collectors.joining(", "));
   }
 

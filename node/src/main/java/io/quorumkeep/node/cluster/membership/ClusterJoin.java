@@ -229,15 +229,14 @@ public final class ClusterJoin {
             asked.getSite(),
             asked.getPreferred());
     return enter(known, caller, contact)
-        .handle(
-            (refusal, failure) -> {
-              if (refusal != null) {
-                answer
-                    .setRefusal(refusal.detail())
-                    .setRemoved(refusal.reason() == RejectionReason.MEMBER_REMOVED);
-              }
-              return answer.build().toByteString();
-            });
+        .handle((refusal, failure) -> {
+          if (refusal != null) {
+            answer
+                .setRefusal(refusal.detail())
+                .setRemoved(refusal.reason() == RejectionReason.MEMBER_REMOVED);
+          }
+          return answer.build().toByteString();
+        });
   }
 
   private void askOthers(RaftNode known, RaftStatus status) {

@@ -55,11 +55,10 @@ record LeaderSuccession(SortedMap<String, MemberProgress> voters) {
     return channel
         .call(voter, ReplicationProgress.METHOD, ByteString.EMPTY, CALL_TIMEOUT)
         .thenAccept(response -> voters.put(voter.value(), parse(response)))
-        .exceptionally(
-            failure -> {
-              LOG.debug("{} did not report its uptime", voter, failure);
-              return null;
-            });
+        .exceptionally(failure -> {
+          LOG.debug("{} did not report its uptime", voter, failure);
+          return null;
+        });
   }
 
   private static MemberProgress parse(ByteString response) {

@@ -164,26 +164,23 @@ public final class MembershipCoordinator implements MembershipAdmin {
     RaftStatus status = known.log().status();
     SitePlacement sites = sites(status);
     return LeaderSuccession.ask(known.channel(), status)
-        .thenApply(
-            voters ->
-                voters
-                    .warmest(voter -> canLead(voter) && sites.preferredOver(voter).isEmpty())
-                    .or(() -> voters.warmest(this::canLead)))
-        .thenCompose(
-            warmest ->
-                warmest
-                    .map(voter -> handOver(known, new PeerId(voter)))
-                    .orElseGet(() -> known.transferLeadership(null, TRANSFER_TIMEOUT)));
+        .thenApply(voters ->
+            voters
+                .warmest(voter -> canLead(voter) && sites.preferredOver(voter).isEmpty())
+                .or(() -> voters.warmest(this::canLead)))
+        .thenCompose(warmest ->
+            warmest
+                .map(voter -> handOver(known, new PeerId(voter)))
+                .orElseGet(() -> known.transferLeadership(null, TRANSFER_TIMEOUT)));
   }
 
   private static CompletableFuture<Void> handOver(RaftNode known, PeerId first) {
     return known
         .transferLeadership(first, FIRST_CHOICE_TIMEOUT)
-        .exceptionallyCompose(
-            failure ->
-                known.log().status().isLeader()
-                    ? known.transferLeadership(null, TRANSFER_TIMEOUT.minus(FIRST_CHOICE_TIMEOUT))
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            known.log().status().isLeader()
+                ? known.transferLeadership(null, TRANSFER_TIMEOUT.minus(FIRST_CHOICE_TIMEOUT))
+                : CompletableFuture.failedFuture(failure));
   }
 
   /** A cold node may win an election, so that failover is fast, but gives way to a warm one. */
@@ -194,15 +191,13 @@ public final class MembershipCoordinator implements MembershipAdmin {
         voter -> canLead(voter) && !sites.preferredOver(voter).contains(status.self().value());
     return LeaderSuccession.ask(known.channel(), status)
         .thenApply(voters -> voters.afterFailover(previous, eligible))
-        .thenCompose(
-            warm -> {
-              if (warm.isEmpty()) {
-                return CompletableFuture.completedFuture(null);
-              }
-              LOG.info(
-                  "transferring leadership to {}, because this node has just started", warm.get());
-              return known.transferLeadership(new PeerId(warm.get()), FIRST_CHOICE_TIMEOUT);
-            });
+        .thenCompose(warm -> {
+          if (warm.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+          }
+          LOG.info("transferring leadership to {}, because this node has just started", warm.get());
+          return known.transferLeadership(new PeerId(warm.get()), FIRST_CHOICE_TIMEOUT);
+        });
   }
 
   private boolean canLead(String voter) {

@@ -57,14 +57,12 @@ public final class ReplicationProgress {
             ? channel.callOverStream(peer, METHOD, ByteString.EMPTY, CALL)
             : channel.call(peer, METHOD, ByteString.EMPTY, CALL);
     var unused =
-        response.whenComplete(
-            (answer, failure) ->
-                scheduler.execute(
-                    () ->
-                        note(
-                            name,
-                            failure == null && isComplete(answer, commitIndex, fit),
-                            failure == null)));
+        response.whenComplete((answer, failure) ->
+            scheduler.execute(() ->
+                note(
+                    name,
+                    failure == null && isComplete(answer, commitIndex, fit),
+                    failure == null)));
   }
 
   private void note(String name, boolean isComplete, boolean answers) {
@@ -94,19 +92,17 @@ public final class ReplicationProgress {
     SortedSet<String> present = new TreeSet<>();
     present.add(raft.log().status().self().value());
     raft.silence()
-        .forEach(
-            (member, silence) -> {
-              if (silence.compareTo(PRESENT) < 0) {
-                present.add(member.value());
-              }
-            });
-    long now = time.nanos();
-    heard.forEach(
-        (name, at) -> {
-          if (now - at < PRESENT.toNanos()) {
-            present.add(name);
+        .forEach((member, silence) -> {
+          if (silence.compareTo(PRESENT) < 0) {
+            present.add(member.value());
           }
         });
+    long now = time.nanos();
+    heard.forEach((name, at) -> {
+      if (now - at < PRESENT.toNanos()) {
+        present.add(name);
+      }
+    });
     return present;
   }
 
@@ -114,12 +110,11 @@ public final class ReplicationProgress {
   SortedSet<String> ready() {
     SortedSet<String> ready = new TreeSet<>();
     long now = time.nanos();
-    completeSince.forEach(
-        (name, since) -> {
-          if (now - since >= READY.toNanos()) {
-            ready.add(name);
-          }
-        });
+    completeSince.forEach((name, since) -> {
+      if (now - since >= READY.toNanos()) {
+        ready.add(name);
+      }
+    });
     return ready;
   }
 

@@ -15,11 +15,10 @@ record KeyPairKind(String label, KeyPairFormat format) implements KeyKind {
 
   @Override
   public void check(SecretBytes material) {
-    material.lend(
-        pkcs8 -> {
-          format.check(pkcs8);
-          return true;
-        });
+    material.lend(pkcs8 -> {
+      format.check(pkcs8);
+      return true;
+    });
   }
 
   @Override

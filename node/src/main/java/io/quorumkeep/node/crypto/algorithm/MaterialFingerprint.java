@@ -20,10 +20,7 @@ public final class MaterialFingerprint {
     if (publicKey != null) {
       return Hashing.sha256(publicKey);
     }
-    return material.lend(
-        bytes ->
-            bytes.length > HMAC_BLOCK_BYTES
-                ? Hashing.sha256(PREFIX, bytes)
-                : Hashing.sha256(bytes));
+    return material.lend(bytes ->
+        bytes.length > HMAC_BLOCK_BYTES ? Hashing.sha256(PREFIX, bytes) : Hashing.sha256(bytes));
   }
 }

@@ -46,9 +46,8 @@ public final class SchemeRegistry {
 
   private static List<Scheme> find(Use wanted) {
     return ALL.stream()
-        .filter(
-            scheme ->
-                wanted.use().isInstance(scheme) && scheme.keyLabels().contains(wanted.keyLabel()))
+        .filter(scheme ->
+            wanted.use().isInstance(scheme) && scheme.keyLabels().contains(wanted.keyLabel()))
         .sorted(
             Comparator.comparing(
                 scheme -> !scheme.keyLabels().iterator().next().equals(wanted.keyLabel())))
@@ -131,9 +130,8 @@ public final class SchemeRegistry {
   private static <T extends Scheme> T first(Class<T> use, String keyLabel, Stream<T> schemes) {
     return schemes
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "keys of type " + keyLabel + " do not support " + use.getSimpleName()));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "keys of type " + keyLabel + " do not support " + use.getSimpleName()));
   }
 }

@@ -110,14 +110,13 @@ public final class CmsEscrowSealer implements EscrowSealer {
               true,
               configured));
     }
-    left.forEach(
-        recipient ->
-            found.add(
-                new Recipient(
-                    recipient.issuer(),
-                    recipient.serial(),
-                    /* inImage= */ false,
-                    /* configured= */ true)));
+    left.forEach(recipient ->
+        found.add(
+            new Recipient(
+                recipient.issuer(),
+                recipient.serial(),
+                /* inImage= */ false,
+                /* configured= */ true)));
     return found;
   }
 

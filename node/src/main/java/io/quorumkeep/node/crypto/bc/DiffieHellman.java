@@ -41,10 +41,9 @@ public final class DiffieHellman {
     RawAgreement both = agreement.get();
     both.init(format.readPrivate(pkcs8));
     byte[] secret = new byte[both.getAgreementSize()];
-    return UntrustedInputGuard.read(
-        () -> {
-          both.calculateAgreement(peer, secret, 0);
-          return SecretBytes.takeOwnership(secret);
-        });
+    return UntrustedInputGuard.read(() -> {
+      both.calculateAgreement(peer, secret, 0);
+      return SecretBytes.takeOwnership(secret);
+    });
   }
 }

@@ -70,16 +70,15 @@ public final class Hpke {
       throw new InvalidCryptoInputException();
     }
     AsymmetricCipherKeyPair recipient = pair(pkcs8);
-    return UntrustedInputGuard.read(
-        () -> {
-          try {
-            return suite
-                .setupBaseR(Arrays.copyOf(ciphertext, split), recipient, NO_INFO)
-                .open(associatedData, ciphertext, split, ciphertext.length - split);
-          } catch (InvalidCipherTextException e) {
-            throw new InvalidCryptoInputException();
-          }
-        });
+    return UntrustedInputGuard.read(() -> {
+      try {
+        return suite
+            .setupBaseR(Arrays.copyOf(ciphertext, split), recipient, NO_INFO)
+            .open(associatedData, ciphertext, split, ciphertext.length - split);
+      } catch (InvalidCipherTextException e) {
+        throw new InvalidCryptoInputException();
+      }
+    });
   }
 
   /** A suite keeps state, so there is one for each message. */

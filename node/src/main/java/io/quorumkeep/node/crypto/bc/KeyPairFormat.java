@@ -138,12 +138,11 @@ public final class KeyPairFormat {
    * @throws InvalidCryptoInputException if it is malformed or of another kind
    */
   AsymmetricKeyParameter readPublic(byte[] subjectPublicKeyInfo) {
-    return UntrustedInputGuard.read(
-        () -> {
-          SubjectPublicKeyInfo info = SubjectPublicKeyInfo.getInstance(subjectPublicKeyInfo);
-          expect(info.getAlgorithm());
-          return PublicKeyFactory.createKey(info);
-        });
+    return UntrustedInputGuard.read(() -> {
+      SubjectPublicKeyInfo info = SubjectPublicKeyInfo.getInstance(subjectPublicKeyInfo);
+      expect(info.getAlgorithm());
+      return PublicKeyFactory.createKey(info);
+    });
   }
 
   private SubjectPublicKeyInfo publicInfo(PrivateKeyInfo info) throws IOException {

@@ -58,30 +58,27 @@ public record Settled(
   }
 
   public static Settled ofEscrowCopy(EscrowCopy image, @Nullable Permission imageFor) {
-    return of(
-        parts -> {
-          parts.image = image;
-          parts.imageFor = imageFor;
-        });
+    return of(parts -> {
+      parts.image = image;
+      parts.imageFor = imageFor;
+    });
   }
 
   /** For a recovery; without material if the payload is of another version. */
   public static Settled ofPayload(Digest commitment, @Nullable WrappedMaterial material) {
-    return of(
-        parts -> {
-          parts.commitment = commitment;
-          parts.material = material;
-        });
+    return of(parts -> {
+      parts.commitment = commitment;
+      parts.material = material;
+    });
   }
 
   /** Without material if the keys of the backup do not open it. */
   public static Settled ofDestroyed(
       DestroyedVersion destroyed, @Nullable WrappedMaterial material) {
-    return of(
-        parts -> {
-          parts.destroyed = destroyed;
-          parts.material = material;
-        });
+    return of(parts -> {
+      parts.destroyed = destroyed;
+      parts.material = material;
+    });
   }
 
   public static Settled ofMembers(List<String> members) {
@@ -90,11 +87,10 @@ public record Settled(
 
   /** For a new secret or token. */
   public static Settled ofNonce(Digest nonce, @Nullable WrappedMaterial material) {
-    return of(
-        parts -> {
-          parts.nonce = nonce;
-          parts.material = material;
-        });
+    return of(parts -> {
+      parts.nonce = nonce;
+      parts.material = material;
+    });
   }
 
   private static Settled of(Consumer<Parts> setter) {

@@ -15,12 +15,11 @@ public record EpochCounts(SortedMap<Integer, Long> byEpoch) {
   public static final EpochCounts NONE = new EpochCounts(Collections.emptySortedMap());
 
   public EpochCounts {
-    byEpoch.forEach(
-        (epoch, count) -> {
-          if (epoch < 1 || count < 1) {
-            throw new IllegalArgumentException("epochs and their counts must be positive");
-          }
-        });
+    byEpoch.forEach((epoch, count) -> {
+      if (epoch < 1 || count < 1) {
+        throw new IllegalArgumentException("epochs and their counts must be positive");
+      }
+    });
   }
 
   /**

@@ -105,9 +105,8 @@ public record Proposal(
 
   boolean isApprovedBy(Principal principal, Account other) {
     return approvals.stream()
-        .anyMatch(
-            approval ->
-                approval.principal().equals(principal) || approval.account().isSamePerson(other));
+        .anyMatch(approval ->
+            approval.principal().equals(principal) || approval.account().isSamePerson(other));
   }
 
   Proposal withApproval(Approval approval) {

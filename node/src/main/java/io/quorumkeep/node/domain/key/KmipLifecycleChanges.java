@@ -66,9 +66,8 @@ public final class KmipLifecycleChanges {
   public static List<Detail> details(List<VersionAttribute> before, List<VersionAttribute> after) {
     return Slot.ALL.stream()
         .filter(slot -> !Objects.equals(slot.in(before), slot.in(after)))
-        .map(
-            slot ->
-                new Detail(slot.detailName(), Objects.requireNonNullElse(slot.in(after), REMOVED)))
+        .map(slot ->
+            new Detail(slot.detailName(), Objects.requireNonNullElse(slot.in(after), REMOVED)))
         .toList();
   }
 
@@ -77,10 +76,9 @@ public final class KmipLifecycleChanges {
     List<String> changed = change.list("attributes", Function.identity());
     return Stream.of(Field.values())
         .filter(field -> changed.contains(field.label()))
-        .anyMatch(
-            field ->
-                Stream.of(false, true)
-                    .allMatch(half -> change.detail(new Slot(field, half).detailName()).isEmpty()));
+        .anyMatch(field ->
+            Stream.of(false, true)
+                .allMatch(half -> change.detail(new Slot(field, half).detailName()).isEmpty()));
   }
 
   /**

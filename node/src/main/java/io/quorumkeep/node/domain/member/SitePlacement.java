@@ -41,21 +41,20 @@ public record SitePlacement(Membership membership, List<String> voters) {
           .add(voter);
     }
     List<String> warnings = new ArrayList<>();
-    bySite.forEach(
-        (site, nodes) -> {
-          if (site.isEmpty()) {
-            warnings.add("the site of " + String.join(", ", nodes) + " is unknown: set site.name");
-          } else if (2 * nodes.size() >= voters.size()) {
-            warnings.add(
-                "site "
-                    + site
-                    + " has "
-                    + nodes.size()
-                    + " of "
-                    + voters.size()
-                    + " voters: there is no majority without it");
-          }
-        });
+    bySite.forEach((site, nodes) -> {
+      if (site.isEmpty()) {
+        warnings.add("the site of " + String.join(", ", nodes) + " is unknown: set site.name");
+      } else if (2 * nodes.size() >= voters.size()) {
+        warnings.add(
+            "site "
+                + site
+                + " has "
+                + nodes.size()
+                + " of "
+                + voters.size()
+                + " voters: there is no majority without it");
+      }
+    });
     return warnings;
   }
 }

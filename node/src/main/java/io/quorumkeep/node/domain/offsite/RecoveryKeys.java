@@ -109,11 +109,10 @@ public record RecoveryKeys(
   RecoveryKeys notingReuse(RecoveryKeys before, Instant now) {
     Stream<ReusedName> added =
         ambiguous().stream()
-            .filter(
-                name ->
-                    !before.ambiguous().contains(name)
-                        || before.certificates().stream()
-                            .anyMatch(each -> each.name().equals(name) && !isConfigured(each)))
+            .filter(name ->
+                !before.ambiguous().contains(name)
+                    || before.certificates().stream()
+                        .anyMatch(each -> each.name().equals(name) && !isConfigured(each)))
             .map(name -> new ReusedName(name, now));
     return new RecoveryKeys(
         members, exposed, exposedCertificates, Stream.concat(added, reused.stream()).toList());

@@ -183,11 +183,10 @@ public final class BuiltInRoles {
               Permission.upTo(to)));
     }
     return added.stream()
-        .filter(
-            role -> {
-              Role before = roles.find(role.id());
-              return before == null || before.isBuiltIn();
-            })
+        .filter(role -> {
+          Role before = roles.find(role.id());
+          return before == null || before.isBuiltIn();
+        })
         .toList();
   }
 

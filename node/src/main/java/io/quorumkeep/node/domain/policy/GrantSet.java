@@ -318,11 +318,10 @@ public final class GrantSet {
       }
     }
     grants.removeIf(grant -> grant.effect() == GrantEffect.ALLOW);
-    allowed.forEach(
-        (resource, permissions) ->
-            grants.stream()
-                .filter(deny -> deny.resource().covers(resource))
-                .forEach(deny -> permissions.removeAll(deny.permissions())));
+    allowed.forEach((resource, permissions) ->
+        grants.stream()
+            .filter(deny -> deny.resource().covers(resource))
+            .forEach(deny -> permissions.removeAll(deny.permissions())));
     return allowed;
   }
 

@@ -34,10 +34,9 @@ public record KnownCallers(String trustDomain, List<String> groupIssuers) {
         .name()
         .codePoints()
         .filter(KnownCallers::isPastedByAccident)
-        .mapToObj(
-            c ->
-                String.format(
-                    Locale.ROOT, "its group name contains U+%04X %s", c, Character.getName(c)))
+        .mapToObj(c ->
+            String.format(
+                Locale.ROOT, "its group name contains U+%04X %s", c, Character.getName(c)))
         .findFirst();
   }
 

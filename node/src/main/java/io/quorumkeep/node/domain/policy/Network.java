@@ -130,10 +130,9 @@ public record Network(long high, long low, int bits) {
   private String textV6() {
     List<String> groups =
         Stream.of(high, low)
-            .flatMap(
-                half ->
-                    IntStream.of(48, 32, 16, 0)
-                        .mapToObj(shift -> Long.toHexString((half >>> shift) & 0xffff)))
+            .flatMap(half ->
+                IntStream.of(48, 32, 16, 0)
+                    .mapToObj(shift -> Long.toHexString((half >>> shift) & 0xffff)))
             .toList();
     for (int zeros = GROUPS; zeros > 1; zeros--) {
       int gap = Collections.indexOfSubList(groups, Collections.nCopies(zeros, "0"));

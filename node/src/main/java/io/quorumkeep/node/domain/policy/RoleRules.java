@@ -84,10 +84,9 @@ public final class RoleRules {
     return !BuiltInRoles.has(update.roleId())
         && grants.ofRole(update.roleId()).stream()
             .map(Grant::permissions)
-            .anyMatch(
-                before ->
-                    before.contains(Permission.APPROVE_PROPOSAL)
-                        && !update.permissions().containsAll(before));
+            .anyMatch(before ->
+                before.contains(Permission.APPROVE_PROPOSAL)
+                    && !update.permissions().containsAll(before));
   }
 
   private static Decision define(GrantSet grants, PolicyEvent.RoleDefined event) {

@@ -40,34 +40,29 @@ record GrantCheck(List<Grant> grants, KnownCallers callers, Predicate<KeyName> e
 
   private List<PrincipalPattern> approvers() {
     return grants.stream()
-        .filter(
-            grant ->
-                allowsEverywhere(grant)
-                    && grant.permissions().contains(Permission.APPROVE_PROPOSAL))
+        .filter(grant ->
+            allowsEverywhere(grant) && grant.permissions().contains(Permission.APPROVE_PROPOSAL))
         .map(Grant::principal)
-        .filter(
-            principal ->
-                callers.whyNobodyMatches(principal).isEmpty() && !isDeniedApprovals(principal))
+        .filter(principal ->
+            callers.whyNobodyMatches(principal).isEmpty() && !isDeniedApprovals(principal))
         .distinct()
         .toList();
   }
 
   private boolean isDeniedApprovals(PrincipalPattern approver) {
     return deniedApprovals()
-        .anyMatch(
-            denied ->
-                denied.equals(approver)
-                    || (denied.isPrefix()
-                        && approver.text().startsWith(denied.text().replace("*", ""))));
+        .anyMatch(denied ->
+            denied.equals(approver)
+                || (denied.isPrefix()
+                    && approver.text().startsWith(denied.text().replace("*", ""))));
   }
 
   private Stream<PrincipalPattern> deniedApprovals() {
     return grants.stream()
-        .filter(
-            grant ->
-                grant.effect() == GrantEffect.DENY
-                    && grant.resource().equals(ResourcePattern.EVERYTHING)
-                    && grant.permissions().contains(Permission.APPROVE_PROPOSAL))
+        .filter(grant ->
+            grant.effect() == GrantEffect.DENY
+                && grant.resource().equals(ResourcePattern.EVERYTHING)
+                && grant.permissions().contains(Permission.APPROVE_PROPOSAL))
         .map(Grant::principal);
   }
 

@@ -257,11 +257,10 @@ public final class ProductionCheck {
     RecentApprovers recent = facts.approvers();
     long seen =
         recent.approvers().stream()
-            .filter(
-                each ->
-                    !now.isAfter(each.at().plus(MAX_APPROVER_ABSENCE))
-                        && !retired.revokesLogin(each.principal(), each.login())
-                        && grants.mayApprove(each))
+            .filter(each ->
+                !now.isAfter(each.at().plus(MAX_APPROVER_ABSENCE))
+                    && !retired.revokesLogin(each.principal(), each.login())
+                    && grants.mayApprove(each))
             .count();
     if (!grants.hasTwoApprovers(principal -> false)) {
       gaps.add(
@@ -290,18 +289,16 @@ public final class ProductionCheck {
     List<Finding> found = new ArrayList<>();
     SortedMap<String, Instant> certificates = new TreeMap<>(facts.certificates());
     certificates.putAll(facts.overdueCertificates());
-    certificates.forEach(
-        (use, end) -> {
-          if (end.isBefore(now.plus(CERTIFICATE_NOTICE))) {
-            found.add(Finding.gap(Safeguard.EXPIRY, use, "the certificate is valid until " + end));
-          }
-        });
+    certificates.forEach((use, end) -> {
+      if (end.isBefore(now.plus(CERTIFICATE_NOTICE))) {
+        found.add(Finding.gap(Safeguard.EXPIRY, use, "the certificate is valid until " + end));
+      }
+    });
     ProductionFacts.Expiring versions = facts.expiringVersions();
     versions
         .endings()
-        .forEach(
-            (version, ending) ->
-                found.add(Finding.gap(Safeguard.EXPIRY, version, "it stops " + ending)));
+        .forEach((version, ending) ->
+            found.add(Finding.gap(Safeguard.EXPIRY, version, "it stops " + ending)));
     if (!versions.isComplete()) {
       found.add(
           Finding.unknown(

@@ -26,11 +26,10 @@ public record RecentApprovers(List<SeenApprover> approvers) {
   public RecentApprovers with(SeenApprover seen) {
     boolean isKnown =
         approvers.stream()
-            .anyMatch(
-                each ->
-                    each.principal().equals(seen.principal())
-                        && Objects.equals(each.login().certificate(), seen.login().certificate())
-                        && each.at().plus(PRECISION).isAfter(seen.at()));
+            .anyMatch(each ->
+                each.principal().equals(seen.principal())
+                    && Objects.equals(each.login().certificate(), seen.login().certificate())
+                    && each.at().plus(PRECISION).isAfter(seen.at()));
     return isKnown
         ? this
         : new RecentApprovers(

@@ -23,10 +23,9 @@ public record TrustRules(TrustedKeySet keys, Retirements retired, Membership mem
   /** The nodes that have files to report. */
   public static List<String> nodesOf(Membership membership) {
     return membership.members().entrySet().stream()
-        .filter(
-            each ->
-                each.getValue().state() != MemberState.INVITED
-                    && each.getValue().state() != MemberState.REMOVED)
+        .filter(each ->
+            each.getValue().state() != MemberState.INVITED
+                && each.getValue().state() != MemberState.REMOVED)
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -98,11 +97,10 @@ public record TrustRules(TrustedKeySet keys, Retirements retired, Membership mem
       Retirement wanted, Retirements after, List<String> running) {
     List<String> voters =
         nodesOf(membership).stream()
-            .filter(
-                node -> {
-                  Member member = Objects.requireNonNull(membership.members().get(node));
-                  return member.state() != MemberState.JOINING && !member.listener();
-                })
+            .filter(node -> {
+              Member member = Objects.requireNonNull(membership.members().get(node));
+              return member.state() != MemberState.JOINING && !member.listener();
+            })
             .toList();
     List<String> needing = new ArrayList<>(voters);
     boolean stopsOne =

@@ -107,10 +107,9 @@ public record TrustedKeySet(
     List<String> nodes = TrustRules.nodesOf(membership);
     return unused.stream()
         .filter(key -> key.kind().receivesSecrets() && shared.contains(key))
-        .filter(
-            key ->
-                current().stream()
-                    .anyMatch(next -> next.kind() == key.kind() && isOfAll(next, members, nodes)))
+        .filter(key ->
+            current().stream()
+                .anyMatch(next -> next.kind() == key.kind() && isOfAll(next, members, nodes)))
         .toList();
   }
 

@@ -85,19 +85,17 @@ final class EpochSecretFetcher {
     var unused =
         channel
             .call(peer, ErasureCoordinator.REQUEST_METHOD, request, TIMEOUT)
-            .whenComplete(
-                (answer, failure) ->
-                    scheduler.execute(
-                        () -> {
-                          if (answer != null && !answer.isEmpty() && !take(peer, answer, done)) {
-                            return;
-                          }
-                          if (lacksSecret(epochs.get())) {
-                            ask(channel, peers, done);
-                          } else {
-                            done.complete(null);
-                          }
-                        }));
+            .whenComplete((answer, failure) ->
+                scheduler.execute(() -> {
+                  if (answer != null && !answer.isEmpty() && !take(peer, answer, done)) {
+                    return;
+                  }
+                  if (lacksSecret(epochs.get())) {
+                    ask(channel, peers, done);
+                  } else {
+                    done.complete(null);
+                  }
+                }));
   }
 
   /** Whether to go on. */

@@ -428,15 +428,13 @@ public final class ErasureCoordinator {
     rewrapsInFlight++;
     var unused =
         submit(new ErasureCommand.RewrapMaterials(run.toEpoch(), items))
-            .whenComplete(
-                (outcome, failure) ->
-                    deps.scheduler()
-                        .execute(
-                            () -> {
-                              rewrapsInFlight--;
-                              pausing |= failure != null || outcome.rejection() != null;
-                              poll();
-                            }));
+            .whenComplete((outcome, failure) ->
+                deps.scheduler()
+                    .execute(() -> {
+                      rewrapsInFlight--;
+                      pausing |= failure != null || outcome.rejection() != null;
+                      poll();
+                    }));
   }
 
   // ---- both ----
@@ -465,17 +463,15 @@ public final class ErasureCoordinator {
       CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> then) {
     busy = true;
     var unused =
-        future.whenComplete(
-            (value, failure) ->
-                deps.scheduler()
-                    .execute(
-                        () -> {
-                          busy = false;
-                          if (!loop.isStopped()) {
-                            accept(then, value, failure);
-                            poll();
-                          }
-                        }));
+        future.whenComplete((value, failure) ->
+            deps.scheduler()
+                .execute(() -> {
+                  busy = false;
+                  if (!loop.isStopped()) {
+                    accept(then, value, failure);
+                    poll();
+                  }
+                }));
   }
 
   private <T> void accept(

@@ -67,13 +67,9 @@ public final class KmsSeal implements Seal {
       TimeSource time) {
     CredentialSource source = new CredentialSource(environment);
     return settings.keys().stream()
-        .map(
-            key ->
-                new KmsSeal(
-                    key.providerName(),
-                    client(key, settings.timeout(), source, time),
-                    entropy,
-                    time))
+        .map(key ->
+            new KmsSeal(
+                key.providerName(), client(key, settings.timeout(), source, time), entropy, time))
         .toList();
   }
 

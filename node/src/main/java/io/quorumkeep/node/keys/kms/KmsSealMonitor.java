@@ -71,11 +71,10 @@ public final class KmsSealMonitor {
     return reason ->
         commands
             .barrier()
-            .thenCompose(
-                caughtUp ->
-                    !Feature.RECORDED_ROOT_KEY_CHANGES.isEnabledAt(featureLevel.getAsInt())
-                        ? CompletableFuture.completedFuture(caughtUp)
-                        : commands.submit(new RecordRootKeyChange(reason), COMMIT_TIMEOUT));
+            .thenCompose(caughtUp ->
+                !Feature.RECORDED_ROOT_KEY_CHANGES.isEnabledAt(featureLevel.getAsInt())
+                    ? CompletableFuture.completedFuture(caughtUp)
+                    : commands.submit(new RecordRootKeyChange(reason), COMMIT_TIMEOUT));
   }
 
   /** Checks until the scheduler ends. It needs its own thread, because a check blocks. */

@@ -66,13 +66,12 @@ public final class LeaseBarrier {
     var unused =
         commands
             .submit(InternalCommands.BARRIER, TIMEOUT)
-            .whenComplete(
-                (outcome, failure) -> {
-                  if (failure == null) {
-                    barrier.complete(null);
-                  } else {
-                    barrier.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((outcome, failure) -> {
+              if (failure == null) {
+                barrier.complete(null);
+              } else {
+                barrier.completeExceptionally(failure);
+              }
+            });
   }
 }

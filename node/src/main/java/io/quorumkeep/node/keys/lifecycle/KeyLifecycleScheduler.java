@@ -144,11 +144,10 @@ public final class KeyLifecycleScheduler {
     }
     return images
         .of(new KeyVersionName(deadline.key(), deadline.version()))
-        .thenCompose(
-            image ->
-                image == null
-                    ? CompletableFuture.completedFuture(null)
-                    : submit(deadline, image).thenApply(outcome -> null));
+        .thenCompose(image ->
+            image == null
+                ? CompletableFuture.completedFuture(null)
+                : submit(deadline, image).thenApply(outcome -> null));
   }
 
   private CompletableFuture<CommandOutcome> submit(

@@ -53,13 +53,12 @@ public final class CredentialSecretDeriver {
     if (key == null || version == null) {
       return null;
     }
-    return materials.use(
-        () -> {
-          try (SecretBytes material = open(key, version);
-              SecretBytes derived = LoginSecrets.derive(material, secret.salt().bytes())) {
-            return derived.lend(borrower);
-          }
-        });
+    return materials.use(() -> {
+      try (SecretBytes material = open(key, version);
+          SecretBytes derived = LoginSecrets.derive(material, secret.salt().bytes())) {
+        return derived.lend(borrower);
+      }
+    });
   }
 
   /**

@@ -77,11 +77,10 @@ public final class KeyRetriever {
         items.stream().map(Item::use).toList(),
         timeout,
         results ->
-            materials.use(
-                () -> {
-                  answer(items, results, receiver);
-                  return results;
-                }));
+            materials.use(() -> {
+              answer(items, results, receiver);
+              return results;
+            }));
   }
 
   private void answer(List<Item> items, List<KeyUseResult> results, RetrievalCallback receiver) {

@@ -293,11 +293,10 @@ public final class EpochKeyring implements AutoCloseable {
    * @throws UnsealException if the keyring is sealed
    */
   public synchronized void rewrite(Runnable replaceRootKey) {
-    withCopy(
-        copy -> {
-          replaceRootKey.run();
-          store.store(clusterId, copy);
-        });
+    withCopy(copy -> {
+      replaceRootKey.run();
+      store.store(clusterId, copy);
+    });
   }
 
   /**

@@ -99,10 +99,8 @@ public final class PassphraseSeal implements Seal {
     }
     try {
       return key.secret()
-          .lend(
-              bytes ->
-                  SecretBytes.takeOwnership(
-                      AesGcm.open(bytes, nonce, bound, sealed, CIPHERTEXT_AT)));
+          .lend(bytes ->
+              SecretBytes.takeOwnership(AesGcm.open(bytes, nonce, bound, sealed, CIPHERTEXT_AT)));
     } catch (UnwrapException e) {
       throw new UnsealException(DOES_NOT_OPEN, e);
     }

@@ -122,16 +122,16 @@ final class Pkcs11Session implements AutoCloseable {
         String.format(
             Locale.ROOT,
             """
-        --name = quorumkeep
-        library = %s
-        slot = %d
-        attributes(generate, CKO_SECRET_KEY, CKK_AES) = {
-          CKA_SENSITIVE = true
-          CKA_EXTRACTABLE = false
-          CKA_ENCRYPT = true
-          CKA_DECRYPT = true
-        }
-        """,
+            --name = quorumkeep
+            library = %s
+            slot = %d
+            attributes(generate, CKO_SECRET_KEY, CKK_AES) = {
+              CKA_SENSITIVE = true
+              CKA_EXTRACTABLE = false
+              CKA_ENCRYPT = true
+              CKA_DECRYPT = true
+            }
+            """,
             settings.library(),
             settings.slot()));
   }

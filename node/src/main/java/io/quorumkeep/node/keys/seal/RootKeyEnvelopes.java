@@ -80,11 +80,10 @@ final class RootKeyEnvelopes {
     out.writeBytes(ByteBuffer.allocate(Integer.BYTES + 1).putInt(MAGIC).put(FORMAT).array());
     out.writeBytes(fingerprint);
     out.write(byProvider.size());
-    byProvider.forEach(
-        (name, envelope) -> {
-          writeShort(out, name.getBytes(StandardCharsets.UTF_8));
-          writeShort(out, envelope);
-        });
+    byProvider.forEach((name, envelope) -> {
+      writeShort(out, name.getBytes(StandardCharsets.UTF_8));
+      writeShort(out, envelope);
+    });
     return out.toByteArray();
   }
 

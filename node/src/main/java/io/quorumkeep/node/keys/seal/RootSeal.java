@@ -276,9 +276,8 @@ public final class RootSeal implements Seal {
     byte[] nonce = Arrays.copyOfRange(sealed, nonceAt, ciphertextAt);
     byte[] bound = concat(envelopes.encoded(), associatedData);
     try {
-      return key.lendCipherKey(
-          bytes ->
-              SecretBytes.takeOwnership(AesGcm.open(bytes, nonce, bound, sealed, ciphertextAt)));
+      return key.lendCipherKey(bytes ->
+          SecretBytes.takeOwnership(AesGcm.open(bytes, nonce, bound, sealed, ciphertextAt)));
     } catch (UnwrapException e) {
       throw new UnsealException("the sealed bytes were changed or moved", e);
     }

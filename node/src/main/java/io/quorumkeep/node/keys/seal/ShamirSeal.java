@@ -114,11 +114,10 @@ public final class ShamirSeal implements Seal {
       throw new UnsealException(missing());
     }
     UnsealKey next = new UnsealKey(threshold, shares, key.publicKey());
-    return known.lend(
-        bytes -> {
-          next.divide(bytes, tools.sharing(), receiver);
-          return next;
-        });
+    return known.lend(bytes -> {
+      next.divide(bytes, tools.sharing(), receiver);
+      return next;
+    });
   }
 
   private String missing() {

@@ -178,13 +178,12 @@ public final class SealCoordinator {
 
   private static CompletableFuture<Boolean> succeeded(
       String member, String method, CompletableFuture<?> answer) {
-    return answer.handle(
-        (done, failure) -> {
-          if (failure != null) {
-            LOG.warn("{} did not confirm {}", member, method, failure);
-          }
-          return failure == null;
-        });
+    return answer.handle((done, failure) -> {
+      if (failure != null) {
+        LOG.warn("{} did not confirm {}", member, method, failure);
+      }
+      return failure == null;
+    });
   }
 
   /** Answers {@link #CONFIRM_METHOD}, when this node has carried the seal out. */

@@ -95,11 +95,10 @@ public final class UnsealShareCollector {
   public void start(PeerChannel peers, Supplier<List<PeerId>> members) {
     if (deps != null) {
       deps.scheduler()
-          .execute(
-              () -> {
-                channel = peers;
-                others = members;
-              });
+          .execute(() -> {
+            channel = peers;
+            others = members;
+          });
     }
   }
 
@@ -128,9 +127,8 @@ public final class UnsealShareCollector {
           try {
             Entered entered = take(text);
             return pass(copy)
-                .thenApply(
-                    liftedSeal ->
-                        new Entered(entered.number(), Math.max(entered.liftedSeal(), liftedSeal)));
+                .thenApply(liftedSeal ->
+                    new Entered(entered.number(), Math.max(entered.liftedSeal(), liftedSeal)));
           } catch (UnsealException e) {
             Arrays.fill(copy, (byte) 0);
             throw new ShareRefusedException(String.valueOf(e.getMessage()), e);
@@ -220,18 +218,16 @@ public final class UnsealShareCollector {
     ByteString share = UnsafeByteOperations.unsafeWrap(text);
     List<CompletableFuture<Long>> calls =
         others.get().stream()
-            .map(
-                peer ->
-                    known
-                        .call(peer, METHOD, share, TIMEOUT)
-                        .whenComplete(
-                            (answer, failure) -> {
-                              if (failure != null) {
-                                LOG.warn("{} did not accept a share that was entered here", peer);
-                              }
-                            })
-                        .exceptionally(failure -> ByteString.EMPTY)
-                        .thenApply(UnsealShareCollector::liftedSeal))
+            .map(peer ->
+                known
+                    .call(peer, METHOD, share, TIMEOUT)
+                    .whenComplete((answer, failure) -> {
+                      if (failure != null) {
+                        LOG.warn("{} did not accept a share that was entered here", peer);
+                      }
+                    })
+                    .exceptionally(failure -> ByteString.EMPTY)
+                    .thenApply(UnsealShareCollector::liftedSeal))
             .toList();
     return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
         .whenComplete((done, failure) -> Arrays.fill(text, (byte) 0))

@@ -264,10 +264,9 @@ public final class ConfigReader {
 
   private static Map<String, String> clientProperties(ConfigSection section) {
     Map<String, String> properties = section.texts("properties");
-    properties.forEach(
-        (name, value) ->
-            KafkaProperties.problem(name, value)
-                .ifPresent(problem -> section.problem("properties", problem)));
+    properties.forEach((name, value) ->
+        KafkaProperties.problem(name, value)
+            .ifPresent(problem -> section.problem("properties", problem)));
     return properties;
   }
 

@@ -203,17 +203,16 @@ final class ConfigSection implements AutoCloseable {
     } else if (value != null) {
       source
           .entries(name(key), (MappingNode) value, below(key))
-          .forEach(
-              (name, node) -> {
-                if (!(node instanceof ScalarNode scalar)) {
-                  source.problem(name(key) + "." + name, "expected a single value");
-                } else if (source.isCut(scalar)) {
-                  source.problem(
-                      name(key) + "." + name, "text that begins with #, & or ! needs quotes");
-                } else {
-                  texts.put(name, scalar.getValue());
-                }
-              });
+          .forEach((name, node) -> {
+            if (!(node instanceof ScalarNode scalar)) {
+              source.problem(name(key) + "." + name, "expected a single value");
+            } else if (source.isCut(scalar)) {
+              source.problem(
+                  name(key) + "." + name, "text that begins with #, & or ! needs quotes");
+            } else {
+              texts.put(name, scalar.getValue());
+            }
+          });
     }
     return texts;
   }
@@ -286,21 +285,20 @@ final class ConfigSection implements AutoCloseable {
   public void close() {
     entries
         .keySet()
-        .forEach(
-            key -> {
-              if (!asked.contains(key)) {
-                String meant = SpellingSuggester.closest(key, asked, 1 + key.length() / 3);
-                String home = source.homeOf(key);
-                source.problem(
-                    name(key),
-                    "unknown key; "
-                        + (home != null
-                            ? "it belongs " + home
-                            : meant != null
-                                ? "did you mean " + meant + "?"
-                                : "expected one of " + String.join(", ", asked)));
-              }
-            });
+        .forEach(key -> {
+          if (!asked.contains(key)) {
+            String meant = SpellingSuggester.closest(key, asked, 1 + key.length() / 3);
+            String home = source.homeOf(key);
+            source.problem(
+                name(key),
+                "unknown key; "
+                    + (home != null
+                        ? "it belongs " + home
+                        : meant != null
+                            ? "did you mean " + meant + "?"
+                            : "expected one of " + String.join(", ", asked)));
+          }
+        });
   }
 
   /** A text that may be absent, with a description of what is taken in its place. */

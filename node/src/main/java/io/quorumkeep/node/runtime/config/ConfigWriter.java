@@ -77,37 +77,37 @@ public final class ConfigWriter {
     return String.format(
         Locale.ROOT,
         """
-    # One node of a Quorumkeep cluster. docs/reference/configuration.md explains every key.
-    # Relative paths start from this file's directory.
-    node: "%1$s"
-    cluster:
-      name: "%2$s"
-      trustDomain: "%3$s"
-    dataDirectory: "data/%1$s"
-    # The first members; the same on every node.
-    members:
-    %4$sclient:
-      certificate: "pki/nodes/%1$s/server.pem"
-      privateKey: "pki/nodes/%1$s/server.key"
-      clientCa: "pki/client-ca.pem"
-    grpc:
-      refuseBearerTokens: true
-    peer:
-      certificate: "pki/nodes/%1$s/peer.pem"
-      privateKey: "pki/nodes/%1$s/peer.key"
-      clusterCa: "pki/cluster-ca.pem"
-    operations:
-      listen: "%5$s"
-    seal:
-      %6$s: "%7$s"
-    # Who may do everything in a new cluster. Ignored once it exists.
-    bootstrap:
-      admin: "spiffe://%3$s/admin"
-    # Who can open images of mirrored keys; see docs/guides/escrow.md.
-    archive:
-      recipients:
-        - "pki/recovery.pem"
-    """,
+        # One node of a Quorumkeep cluster. docs/reference/configuration.md explains every key.
+        # Relative paths start from this file's directory.
+        node: "%1$s"
+        cluster:
+          name: "%2$s"
+          trustDomain: "%3$s"
+        dataDirectory: "data/%1$s"
+        # The first members; the same on every node.
+        members:
+        %4$sclient:
+          certificate: "pki/nodes/%1$s/server.pem"
+          privateKey: "pki/nodes/%1$s/server.key"
+          clientCa: "pki/client-ca.pem"
+        grpc:
+          refuseBearerTokens: true
+        peer:
+          certificate: "pki/nodes/%1$s/peer.pem"
+          privateKey: "pki/nodes/%1$s/peer.key"
+          clusterCa: "pki/cluster-ca.pem"
+        operations:
+          listen: "%5$s"
+        seal:
+          %6$s: "%7$s"
+        # Who may do everything in a new cluster. Ignored once it exists.
+        bootstrap:
+          admin: "spiffe://%3$s/admin"
+        # Who can open images of mirrored keys; see docs/guides/escrow.md.
+        archive:
+          recipients:
+            - "pki/recovery.pem"
+        """,
         node,
         cluster.name(),
         cluster.trustDomain(),
@@ -121,10 +121,10 @@ public final class ConfigWriter {
     return String.format(
         Locale.ROOT,
         """
-      - node: "%s"
-        peerAddress: "%s"
-        clientAddress: "%s"
-    """,
+          - node: "%s"
+            peerAddress: "%s"
+            clientAddress: "%s"
+        """,
         member.node(),
         member.peerAddress(),
         member.clientAddress());

@@ -87,13 +87,12 @@ public record JwtClaimRule(Map<String, String> claims, String principal, List<St
     return JwtClaims.values(given, claim).stream()
         .filter(
             value -> value instanceof String || value instanceof Boolean || value instanceof Long)
-        .map(
-            value ->
-                lowercase.contains(claim)
-                    ? CAPITALS
-                        .matcher(String.valueOf(value))
-                        .replaceAll(run -> run.group().toLowerCase(Locale.ROOT))
-                    : String.valueOf(value))
+        .map(value ->
+            lowercase.contains(claim)
+                ? CAPITALS
+                    .matcher(String.valueOf(value))
+                    .replaceAll(run -> run.group().toLowerCase(Locale.ROOT))
+                : String.valueOf(value))
         .flatMap(value -> take(pattern, value).stream())
         .distinct()
         .toList();

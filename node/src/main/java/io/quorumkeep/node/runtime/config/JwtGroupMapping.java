@@ -57,10 +57,9 @@ public record JwtGroupMapping(String claim, List<String> filter) {
   private boolean counts(String group) {
     return filter.isEmpty()
         || filter.stream()
-            .anyMatch(
-                pattern ->
-                    pattern.endsWith("*")
-                        ? group.regionMatches(0, pattern, 0, pattern.length() - 1)
-                        : group.equals(pattern));
+            .anyMatch(pattern ->
+                pattern.endsWith("*")
+                    ? group.regionMatches(0, pattern, 0, pattern.length() - 1)
+                    : group.equals(pattern));
   }
 }

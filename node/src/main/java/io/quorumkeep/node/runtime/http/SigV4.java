@@ -40,12 +40,8 @@ public final class SigV4 {
    */
   public SigV4(String time, String scope, SortedMap<String, String> headers, byte[] body) {
     StringBuilder text = new StringBuilder(512).append("POST\n/\n\n");
-    headers.forEach(
-        (name, value) ->
-            text.append(name)
-                .append(':')
-                .append(BLANKS.matcher(value).replaceAll(" "))
-                .append('\n'));
+    headers.forEach((name, value) ->
+        text.append(name).append(':').append(BLANKS.matcher(value).replaceAll(" ")).append('\n'));
     text.append('\n').append(String.join(";", headers.keySet())).append('\n').append(sha256(body));
     this.scope = scope;
     this.signedText = String.join("\n", ALGORITHM, time, scope, sha256(bytes(text.toString())));

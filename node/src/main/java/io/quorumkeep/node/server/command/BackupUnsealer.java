@@ -73,11 +73,9 @@ final class BackupUnsealer {
     }
     try (SecretBytes unlocked =
         SecretBytes.takeOwnership(read(unlockedFile.toString(), MAX_UNLOCKED_BYTES, "--key"))) {
-      work.with(
-          keys ->
-              SecretBytes.takeOwnership(
-                  unlocked.lend(
-                      all -> isArchive ? UnlockedArchiveKeys.find(all, keys) : all.clone())));
+      work.with(keys ->
+          SecretBytes.takeOwnership(
+              unlocked.lend(all -> isArchive ? UnlockedArchiveKeys.find(all, keys) : all.clone())));
     }
   }
 

@@ -100,11 +100,10 @@ public final class CeremonyCommand implements Callable<Integer> {
       List<X509Certificate> certificates = RecoveryCertificates.read(people, Instant.now());
       List<Holder> holders =
           IntStream.range(0, count)
-              .mapToObj(
-                  i ->
-                      new Holder(
-                          out.resolve("holder-" + (i + 1)),
-                          people.isEmpty() ? null : certificates.get(i)))
+              .mapToObj(i ->
+                  new Holder(
+                      out.resolve("holder-" + (i + 1)),
+                      people.isEmpty() ? null : certificates.get(i)))
               .toList();
       NewDirectory.fill(out, () -> generate(holders));
       report(holders);
@@ -130,11 +129,8 @@ public final class CeremonyCommand implements Callable<Integer> {
             Instant.now(),
             NewRecoveryKey.DEFAULT_VALIDITY);
     key.shares(holders.size(), threshold)
-        .forEach(
-            share ->
-                ofRecoveryKey
-                    .next()
-                    .give("recovery.share", share.getBytes(StandardCharsets.UTF_8)));
+        .forEach(share ->
+            ofRecoveryKey.next().give("recovery.share", share.getBytes(StandardCharsets.UTF_8)));
     NewDirectory.write(out.resolve(RECOVERY_CERTIFICATE), key.certificatePem());
   }
 

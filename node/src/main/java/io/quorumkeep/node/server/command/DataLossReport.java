@@ -64,9 +64,8 @@ record DataLossReport(LostAuditRecords lost, RestoreEntry.Result result, Consume
               + " accept-loss --release-name NAMESPACE/NAME'.");
     }
     lost.highestVersions()
-        .forEach(
-            (key, version) ->
-                say.accept("lost rotation: " + key + " had reached version " + version));
+        .forEach((key, version) ->
+            say.accept("lost rotation: " + key + " had reached version " + version));
     if (!lost.highestVersions().isEmpty()) {
       say.accept("warning: rotate these keys again. Until then, an old version protects new data.");
     }

@@ -74,10 +74,8 @@ final class HostBundles {
       shared.publicKeys().values().forEach(text -> history.add(hashOf(text)));
       inventory
           .living()
-          .forEach(
-              index ->
-                  history.add(
-                      hashOf(new BundleFiles(inventory).nodeConfig(index, shared.settings()))));
+          .forEach(index ->
+              history.add(hashOf(new BundleFiles(inventory).nodeConfig(index, shared.settings()))));
       inventory
           .clients()
           .forEach(name -> history.add(hashOf(new BundleFiles(inventory).clientSettings(name))));

@@ -281,9 +281,8 @@ final class HostOptions {
     options
         .filter(given::hasMatchedOption)
         .findFirst()
-        .ifPresent(
-            option -> {
-              throw new IllegalArgumentException(option + " " + why);
-            });
+        .ifPresent(option -> {
+          throw new IllegalArgumentException(option + " " + why);
+        });
   }
 }

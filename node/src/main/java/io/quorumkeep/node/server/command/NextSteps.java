@@ -95,14 +95,13 @@ record NextSteps(
     if (ancestors.isClone()) {
       steps.add("Keep your services away, because " + ancestors.cloneWarning().orElseThrow());
     } else {
-      others.forEach(
-          other ->
-              steps.add(
-                  "Allow "
-                      + other
-                      + ", and start it with an empty data directory:"
-                      + " quorumkeep cluster member add "
-                      + other));
+      others.forEach(other ->
+          steps.add(
+              "Allow "
+                  + other
+                  + ", and start it with an empty data directory:"
+                  + " quorumkeep cluster member add "
+                  + other));
       steps.add("Check the result: quorumkeep cluster check");
       steps.add(
           "When a new backup has passed a drill, delete the former disks and backups,"

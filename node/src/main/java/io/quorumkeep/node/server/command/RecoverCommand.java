@@ -109,12 +109,11 @@ public final class RecoverCommand implements Callable<Integer> {
     HealJournal journal = new HealJournal(from);
     journal
         .fault()
-        .ifPresent(
-            fault ->
-                options.say(
-                    "Warning: this member is fenced because "
-                        + fault.description()
-                        + ". See docs/operations/healing.md."));
+        .ifPresent(fault ->
+            options.say(
+                "Warning: this member is fenced because "
+                    + fault.description()
+                    + ". See docs/operations/healing.md."));
     if (journal.rejoin().isPresent()) {
       options.say("Warning: this member had not caught up after a heal. Prefer another member.");
     }
@@ -145,20 +144,19 @@ public final class RecoverCommand implements Callable<Integer> {
     var erasure = state.erasure();
     erasure
         .secrets()
-        .forEach(
-            (epoch, fingerprint) -> {
-              boolean needed =
-                  epoch == erasure.epoch() || erasure.materials().byEpoch().containsKey(epoch);
-              if (needed && !secrets.has(epoch, facts.clusterId(), fingerprint)) {
-                throw new StartRefusedException(
-                    "this member lacks the secret of epoch "
-                        + epoch
-                        + ", so keys could not be unwrapped: try another member");
-              }
-              if (!needed) {
-                secrets.remove(epoch);
-              }
-            });
+        .forEach((epoch, fingerprint) -> {
+          boolean needed =
+              epoch == erasure.epoch() || erasure.materials().byEpoch().containsKey(epoch);
+          if (needed && !secrets.has(epoch, facts.clusterId(), fingerprint)) {
+            throw new StartRefusedException(
+                "this member lacks the secret of epoch "
+                    + epoch
+                    + ", so keys could not be unwrapped: try another member");
+          }
+          if (!needed) {
+            secrets.remove(epoch);
+          }
+        });
     secrets.epochs().stream()
         .filter(epoch -> !erasure.secrets().containsKey(epoch))
         .forEach(secrets::remove);

@@ -24,14 +24,13 @@ record AuditTargetCheck(List<AuditTarget> targets) implements Doctor.Check {
     return CompletableFuture.runAsync(
             target.contact(), task -> DaemonThreads.create("doctor-" + subject, task).start())
         .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .handle(
-            (found, failure) ->
-                failure == null
-                    ? Finding.good(subject, target.address() + " responds")
-                    : Finding.broken(
-                        subject,
-                        target.address() + ": " + describe(CompletionExceptions.unwrap(failure)),
-                        target.repair()));
+        .handle((found, failure) ->
+            failure == null
+                ? Finding.good(subject, target.address() + " responds")
+                : Finding.broken(
+                    subject,
+                    target.address() + ": " + describe(CompletionExceptions.unwrap(failure)),
+                    target.repair()));
   }
 
   private static String describe(Throwable failure) {

@@ -71,11 +71,10 @@ record PortCheck(NodeConfig config, boolean running) implements Doctor.Check {
     return earlier.stream()
         .filter(other -> overlap(other.address(), address))
         .findFirst()
-        .map(
-            other ->
-                port.broken(
-                    "it is also the " + other.subject() + " of this node",
-                    "change " + port.portSetting() + ", or " + other.portSetting()))
+        .map(other ->
+            port.broken(
+                "it is also the " + other.subject() + " of this node",
+                "change " + port.portSetting() + ", or " + other.portSetting()))
         .orElseGet(() -> Finding.good(port.subject(), address + " is free"));
   }
 

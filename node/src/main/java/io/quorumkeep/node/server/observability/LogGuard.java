@@ -121,12 +121,11 @@ public final class LogGuard extends TurboFilter {
       }
       written = lines.merge(kind, 1, Integer::sum);
     }
-    over.forEach(
-        (which, count) -> {
-          if (count > LINES_PER_MINUTE) {
-            own.warn("{} {} were suppressed within a minute", count - LINES_PER_MINUTE, which);
-          }
-        });
+    over.forEach((which, count) -> {
+      if (count > LINES_PER_MINUTE) {
+        own.warn("{} {} were suppressed within a minute", count - LINES_PER_MINUTE, which);
+      }
+    });
     return written <= LINES_PER_MINUTE;
   }
 

@@ -242,11 +242,10 @@ public final class AuditExportRunner implements AutoCloseable {
     var unused =
         commands
             .submit(new CommandBody.AdvanceCursor(sequence), CURSOR_TIMEOUT)
-            .exceptionally(
-                failure -> {
-                  LOG.debug("the audit cursor was not advanced this time", failure);
-                  return null;
-                });
+            .exceptionally(failure -> {
+              LOG.debug("the audit cursor was not advanced this time", failure);
+              return null;
+            });
   }
 
   @Override

@@ -73,15 +73,13 @@ public final class AuditTrailEvidence implements CommitEvidence {
     return CompletableFuture.supplyAsync(
             lastRecord, task -> DaemonThreads.create("commit-evidence", task).start())
         .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-        .thenApply(
-            last ->
-                last.filter(time -> endsBefore(time, tail))
-                    .map(time -> source + " has seen a later audit record, from " + time))
-        .exceptionally(
-            failure -> {
-              LOG.warn("the election goes on without {}: {}", source, failure.toString());
-              return Optional.empty();
-            });
+        .thenApply(last ->
+            last.filter(time -> endsBefore(time, tail))
+                .map(time -> source + " has seen a later audit record, from " + time))
+        .exceptionally(failure -> {
+          LOG.warn("the election goes on without {}: {}", source, failure.toString());
+          return Optional.empty();
+        });
   }
 
   /** The state is read last, because entries may move there from the tail. */
@@ -96,11 +94,10 @@ public final class AuditTrailEvidence implements CommitEvidence {
     String id = state.cluster().clusterId();
     return (id.isEmpty() ? witness.lastOfThisName() : witness.last(Checkpoint.originOf(id)))
         .join()
-        .filter(
-            note ->
-                note.signatures().stream()
-                    .filter(witness.key()::isNamedBy)
-                    .anyMatch(line -> witness.key().verifiesEd25519(note.text(), line.signature())))
+        .filter(note ->
+            note.signatures().stream()
+                .filter(witness.key()::isNamedBy)
+                .anyMatch(line -> witness.key().verifiesEd25519(note.text(), line.signature())))
         .map(note -> Checkpoint.parse(note.text()).time());
   }
 

@@ -81,14 +81,13 @@ public final class AuditTrailSources {
                 .lastOfThisName()
                 .thenApply(
                     note -> note.flatMap(found -> ClusterIdFinder.ofCheckpoint(found.text())))
-                .exceptionallyCompose(
-                    failure -> {
-                      if (!isOptional) {
-                        return CompletableFuture.failedFuture(failure);
-                      }
-                      LOG.warn("{} is skipped, as audit.witnessesAtStart is 0", name, failure);
-                      return CompletableFuture.completedFuture(Optional.empty());
-                    }));
+                .exceptionallyCompose(failure -> {
+                  if (!isOptional) {
+                    return CompletableFuture.failedFuture(failure);
+                  }
+                  LOG.warn("{} is skipped, as audit.witnessesAtStart is 0", name, failure);
+                  return CompletableFuture.completedFuture(Optional.empty());
+                }));
   }
 
   private static CompletableFuture<Optional<String>> read(FileSearch search) {

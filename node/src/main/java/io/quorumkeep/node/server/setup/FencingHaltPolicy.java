@@ -56,10 +56,9 @@ public final class FencingHaltPolicy implements HaltPolicy {
     var unused =
         first
             .thenRun(action)
-            .exceptionally(
-                failure -> {
-                  fallback.halt("fencing this node", failure);
-                  return null;
-                });
+            .exceptionally(failure -> {
+              fallback.halt("fencing this node", failure);
+              return null;
+            });
   }
 }

@@ -145,11 +145,10 @@ public final class NodeSettings {
   /** Throws {@link IllegalArgumentException} unless each text is a network or an IP address. */
   public static ProxyProtocol proxyProtocol(List<String> networks) {
     List<Network> proxies = networks.stream().map(NodeSettings::proxyNetwork).toList();
-    return new ProxyProtocol(
-        source -> {
-          Network address = Network.ofSource(source);
-          return address != null && proxies.stream().anyMatch(proxy -> proxy.contains(address));
-        });
+    return new ProxyProtocol(source -> {
+      Network address = Network.ofSource(source);
+      return address != null && proxies.stream().anyMatch(proxy -> proxy.contains(address));
+    });
   }
 
   private static Network proxyNetwork(String text) {

@@ -186,14 +186,13 @@ public final class PublisherLease {
         deps.channel()
             .call(voter, METHOD, offer.toByteString(), LENGTH)
             .thenApply(body -> parse(PublishAuditResponse.parser(), body))
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure == null && response.getAccepted()) {
-                    accepted(voter, since);
-                  } else {
-                    LOG.debug("{} did not accept audit publishing", voter, failure);
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              if (failure == null && response.getAccepted()) {
+                accepted(voter, since);
+              } else {
+                LOG.debug("{} did not accept audit publishing", voter, failure);
+              }
+            });
   }
 
   /** Ignores a response from before a revocation or a change of role. */

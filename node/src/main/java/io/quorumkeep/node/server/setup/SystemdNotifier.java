@@ -76,14 +76,13 @@ public final class SystemdNotifier {
     SystemdNotifier notifier =
         new SystemdNotifier(Path.of(directory.split(":", -1)[0]), SystemdNotifier::send, node);
     new PollingLoop(new ThreadScheduler("systemd"), INTERVAL)
-        .start(
-            () -> {
-              try {
-                notifier.poll();
-              } catch (IOException e) {
-                LOG.warn("cannot notify systemd; retrying: {}", e.toString());
-              }
-            });
+        .start(() -> {
+          try {
+            notifier.poll();
+          } catch (IOException e) {
+            LOG.warn("cannot notify systemd; retrying: {}", e.toString());
+          }
+        });
     return true;
   }
 

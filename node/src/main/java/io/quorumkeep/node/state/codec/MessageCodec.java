@@ -145,13 +145,11 @@ final class MessageCodec {
   private void addOneOf(Class<?> type, boolean isNullable) {
     Map<Object, Field> byClass = new LinkedHashMap<>();
     RecordReflection.recordsOf(type)
-        .forEach(
-            record -> {
-              String name = record.getSimpleName();
-              FieldDescriptor field =
-                  field(Character.toLowerCase(name.charAt(0)) + name.substring(1));
-              byClass.put(record, put(field, FieldCodec.of(record, field)));
-            });
+        .forEach(record -> {
+          String name = record.getSimpleName();
+          FieldDescriptor field = field(Character.toLowerCase(name.charAt(0)) + name.substring(1));
+          byClass.put(record, put(field, FieldCodec.of(record, field)));
+        });
     parts.add(
         new Part(
             content -> Objects.requireNonNull(byClass.get(content.getClass())),

@@ -79,11 +79,10 @@ final class ApplyBackpressure {
         var unused =
             channel
                 .call(member.id(), METHOD, ByteString.EMPTY, HOLD)
-                .exceptionally(
-                    failure -> {
-                      LOG.debug("{} was not asked to slow down", member.id(), failure);
-                      return ByteString.EMPTY;
-                    });
+                .exceptionally(failure -> {
+                  LOG.debug("{} was not asked to slow down", member.id(), failure);
+                  return ByteString.EMPTY;
+                });
       }
     }
   }

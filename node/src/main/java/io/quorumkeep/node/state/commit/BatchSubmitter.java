@@ -240,12 +240,11 @@ final class BatchSubmitter {
     }
     controller.left();
     var unused =
-        end.thenAccept(
-            appendOutcome -> {
-              // At once, on the thread of the log: other nodes wait for it.
-              what.answerOthers(appendOutcome);
-              scheduler.execute(() -> ended(what, appendOutcome));
-            });
+        end.thenAccept(appendOutcome -> {
+          // At once, on the thread of the log: other nodes wait for it.
+          what.answerOthers(appendOutcome);
+          scheduler.execute(() -> ended(what, appendOutcome));
+        });
     return true;
   }
 

@@ -60,12 +60,11 @@ final class FairQueue {
 
   /** Removes those that the condition says to. */
   void removeIf(Predicate<PendingRequest> condition) {
-    callers.removeIf(
-        share -> {
-          int before = share.open.size();
-          share.open.removeIf(condition);
-          size -= before - share.open.size();
-          return share.open.isEmpty();
-        });
+    callers.removeIf(share -> {
+      int before = share.open.size();
+      share.open.removeIf(condition);
+      size -= before - share.open.size();
+      return share.open.isEmpty();
+    });
   }
 }

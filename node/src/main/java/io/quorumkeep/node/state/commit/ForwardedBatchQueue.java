@@ -55,11 +55,10 @@ final class ForwardedBatchQueue {
     CompletableFuture<ByteString> answer =
         batch
             .answer()
-            .whenComplete(
-                (appendOutcome, failure) -> {
-                  held.decrementAndGet();
-                  heldBytes.addAndGet(-bytes.size());
-                });
+            .whenComplete((appendOutcome, failure) -> {
+              held.decrementAndGet();
+              heldBytes.addAndGet(-bytes.size());
+            });
     if (batches <= MAX_BATCHES && allBytes <= settings.maxPendingBytes()) {
       waiting.add(batch);
     } else {

@@ -140,21 +140,19 @@ public final class GroupCommit implements BatchListener {
             scheduler.execute(() -> ApplyBackpressure.request(channel, log.status()));
           }
         };
-    scheduler.execute(
-        () -> {
-          submitter.start(log, channel, clock);
-          run();
-        });
+    scheduler.execute(() -> {
+      submitter.start(log, channel, clock);
+      run();
+    });
   }
 
   /** Refuses everything from now on, and fails what waits. */
   public void stop() {
-    scheduler.execute(
-        () -> {
-          stopped = true;
-          run();
-          own.stop();
-        });
+    scheduler.execute(() -> {
+      stopped = true;
+      run();
+      own.stop();
+    });
   }
 
   public LeaderWait leaderWait() {

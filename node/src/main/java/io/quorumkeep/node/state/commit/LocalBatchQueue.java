@@ -185,14 +185,13 @@ final class LocalBatchQueue {
 
   /** Gives up on requests whose time is over. */
   void sweep(Predicate<PendingRequest> isLate) {
-    open.removeIf(
-        pending -> {
-          boolean late = isLate.test(pending);
-          if (late) {
-            fail.accept(pending, RequestFailure.NO_LEADER);
-          }
-          return late;
-        });
+    open.removeIf(pending -> {
+      boolean late = isLate.test(pending);
+      if (late) {
+        fail.accept(pending, RequestFailure.NO_LEADER);
+      }
+      return late;
+    });
     Iterator<LocalBatch> batches = awaiting.values().iterator();
     while (batches.hasNext()) {
       LocalBatch batch = batches.next();
@@ -218,18 +217,14 @@ final class LocalBatchQueue {
 
   /** Fails everything. */
   void stop() {
-    open.removeIf(
-        pending -> {
-          fail.accept(pending, RequestFailure.SHUTTING_DOWN);
-          return true;
-        });
+    open.removeIf(pending -> {
+      fail.accept(pending, RequestFailure.SHUTTING_DOWN);
+      return true;
+    });
     awaiting
         .values()
-        .forEach(
-            batch ->
-                batch
-                    .commands()
-                    .forEach(each -> fail.accept(each, RequestFailure.OUTCOME_UNKNOWN)));
+        .forEach(batch ->
+            batch.commands().forEach(each -> fail.accept(each, RequestFailure.OUTCOME_UNKNOWN)));
     awaiting.clear();
     again.clear();
   }

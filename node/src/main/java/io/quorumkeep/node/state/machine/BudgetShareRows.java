@@ -33,9 +33,8 @@ final class BudgetShareRows {
   }
 
   void write(KeyValueStore.Batch batch) {
-    changed.forEach(
-        (key, sum) ->
-            batch.put(Table.CLUSTER, key, ByteBuffer.allocate(Long.BYTES).putLong(sum).array()));
+    changed.forEach((key, sum) ->
+        batch.put(Table.CLUSTER, key, ByteBuffer.allocate(Long.BYTES).putLong(sum).array()));
     changed.clear();
   }
 }

@@ -285,10 +285,9 @@ record ChangeDispatcher(
     }
     if (!accept.deletedCluster().isEmpty()
         && restores.stream()
-            .noneMatch(
-                each ->
-                    each.formerClusterId().equals(accept.deletedCluster())
-                        && (accept.takesOver() || each.cloneSources().isEmpty()))) {
+            .noneMatch(each ->
+                each.formerClusterId().equals(accept.deletedCluster())
+                    && (accept.takesOver() || each.cloneSources().isEmpty()))) {
       return Verdict.refused(
           new Rejection(
               RejectionReason.INVALID_ARGUMENT,
@@ -322,11 +321,10 @@ record ChangeDispatcher(
   @Override
   public Verdict seal(ParsedRequest.Seal seal) {
     return mayI()
-        ? sealing(
-            sequence ->
-                state.seal().inForce()
-                    ? state.seal()
-                    : new ClusterSeal(sequence, /* inForce= */ true, work.now()))
+        ? sealing(sequence ->
+            state.seal().inForce()
+                ? state.seal()
+                : new ClusterSeal(sequence, /* inForce= */ true, work.now()))
         : notPermitted();
   }
 

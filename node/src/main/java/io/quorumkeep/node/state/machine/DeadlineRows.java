@@ -28,15 +28,14 @@ final class DeadlineRows {
 
   /** Writes the changes. The store has no row yet of any of {@code newKeys}. */
   void write(KeyValueStore.Batch batch, Set<KeyName> newKeys) {
-    rows.forEach(
-        (deadline, present) -> {
-          if (present && newKeys.contains(deadline.key())) {
-            batch.insert(Table.DUE, RowKeys.due(deadline), NOTHING);
-          } else if (present) {
-            batch.put(Table.DUE, RowKeys.due(deadline), NOTHING);
-          } else {
-            batch.delete(Table.DUE, RowKeys.due(deadline));
-          }
-        });
+    rows.forEach((deadline, present) -> {
+      if (present && newKeys.contains(deadline.key())) {
+        batch.insert(Table.DUE, RowKeys.due(deadline), NOTHING);
+      } else if (present) {
+        batch.put(Table.DUE, RowKeys.due(deadline), NOTHING);
+      } else {
+        batch.delete(Table.DUE, RowKeys.due(deadline));
+      }
+    });
   }
 }

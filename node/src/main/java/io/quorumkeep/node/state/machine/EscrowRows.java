@@ -37,12 +37,11 @@ final class EscrowRows {
   }
 
   void write(KeyValueStore.Batch batch) {
-    rows.forEach(
-        (id, image) -> {
-          byte[] key = RowKeys.version(id.key(), id.version());
-          image.ifPresentOrElse(
-              stored -> batch.put(Table.IMAGES, key, StorageCodec.ESCROW_COPY.encode(stored)),
-              () -> batch.delete(Table.IMAGES, key));
-        });
+    rows.forEach((id, image) -> {
+      byte[] key = RowKeys.version(id.key(), id.version());
+      image.ifPresentOrElse(
+          stored -> batch.put(Table.IMAGES, key, StorageCodec.ESCROW_COPY.encode(stored)),
+          () -> batch.delete(Table.IMAGES, key));
+    });
   }
 }

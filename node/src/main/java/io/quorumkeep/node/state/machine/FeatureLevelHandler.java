@@ -50,10 +50,9 @@ final class FeatureLevelHandler {
     }
     List<Grant> growing =
         state.grants().all().stream()
-            .filter(
-                grant ->
-                    grant.effect() == GrantEffect.ALLOW
-                        || Feature.GROWING_DENIES.isEnabledAt(next.featureLevel()))
+            .filter(grant ->
+                grant.effect() == GrantEffect.ALLOW
+                    || Feature.GROWING_DENIES.isEnabledAt(next.featureLevel()))
             .filter(grant -> isOfEverything(grant, before.featureLevel()))
             .toList();
     // Builds that know only lower levels write one record.

@@ -48,15 +48,12 @@ final class GovernanceRows {
   }
 
   void write(KeyValueStore.Batch batch) {
-    policies.forEach(
-        (namespace, policy) ->
-            batch.put(
-                Table.NAMESPACES,
-                RowKeys.namespacePolicy(namespace),
-                StorageCodec.NAMESPACE_POLICY.encode(policy)));
-    proposals.forEach(
-        (id, proposal) ->
-            batch.put(
-                Table.PROPOSALS, RowKeys.proposal(id), StorageCodec.PROPOSAL.encode(proposal)));
+    policies.forEach((namespace, policy) ->
+        batch.put(
+            Table.NAMESPACES,
+            RowKeys.namespacePolicy(namespace),
+            StorageCodec.NAMESPACE_POLICY.encode(policy)));
+    proposals.forEach((id, proposal) ->
+        batch.put(Table.PROPOSALS, RowKeys.proposal(id), StorageCodec.PROPOSAL.encode(proposal)));
   }
 }

@@ -62,9 +62,8 @@ final class GrantRows {
   void write(KeyValueStore.Batch batch) {
     state.grantCounts().write(batch);
     grantsRevoked.forEach(id -> batch.delete(Table.GRANTS, RowKeys.grant(id)));
-    grantsMade.forEach(
-        (id, grant) ->
-            batch.put(Table.GRANTS, RowKeys.grant(id), StorageCodec.GRANT.encode(grant)));
+    grantsMade.forEach((id, grant) ->
+        batch.put(Table.GRANTS, RowKeys.grant(id), StorageCodec.GRANT.encode(grant)));
     for (String id : rolesChanged) {
       Role role = state.grants().roles().find(id);
       if (role == null) {

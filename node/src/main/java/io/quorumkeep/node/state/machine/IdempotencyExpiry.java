@@ -49,12 +49,11 @@ final class IdempotencyExpiry {
     ByteBuffer all = ByteBuffer.allocate(results.size() * IdempotencyKey.BYTES);
     // In the order of the store: a row right after the last one is found its place at once.
     new TreeMap<>(results)
-        .forEach(
-            (key, result) -> {
-              byte[] bytes = key.bytes();
-              all.put(bytes);
-              batch.put(Table.REQUESTS, bytes, StorageCodec.REQUEST.encode(result));
-            });
+        .forEach((key, result) -> {
+          byte[] bytes = key.bytes();
+          all.put(bytes);
+          batch.put(Table.REQUESTS, bytes, StorageCodec.REQUEST.encode(result));
+        });
     batch.put(Table.REQUEST_EXPIRY, RowKeys.expiry(age.toMillis(), index), all.array());
   }
 

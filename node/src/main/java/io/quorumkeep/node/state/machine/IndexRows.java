@@ -114,14 +114,13 @@ final class IndexRows {
       state.rows().scan(Table.KEYS, next == null ? NOTHING : next, backfill);
       batch.put(Table.CLUSTER, KeyIndex.backfill(), backfill.next);
     }
-    changes.forEach(
-        (row, change) -> {
-          switch (change) {
-            case INSERT -> batch.insert(Table.CLUSTER, row, NOTHING);
-            case PUT -> batch.put(Table.CLUSTER, row, NOTHING);
-            case DELETE -> batch.delete(Table.CLUSTER, row);
-          }
-        });
+    changes.forEach((row, change) -> {
+      switch (change) {
+        case INSERT -> batch.insert(Table.CLUSTER, row, NOTHING);
+        case PUT -> batch.put(Table.CLUSTER, row, NOTHING);
+        case DELETE -> batch.delete(Table.CLUSTER, row);
+      }
+    });
   }
 
   /** Reads keys as they were before this entry, so the entry's own changes take precedence. */

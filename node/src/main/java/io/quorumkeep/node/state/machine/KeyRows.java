@@ -166,12 +166,11 @@ final class KeyRows {
         batch.insertKey(row, value, number, StorageCodec.VERSION.encode(first));
       }
     }
-    versions.forEach(
-        (id, version) ->
-            batch.put(
-                Table.VERSIONS,
-                RowKeys.version(id.key(), id.version()),
-                StorageCodec.VERSION.encode(version)));
+    versions.forEach((id, version) ->
+        batch.put(
+            Table.VERSIONS,
+            RowKeys.version(id.key(), id.version()),
+            StorageCodec.VERSION.encode(version)));
     deadlines.write(batch, newKeys);
     images.write(batch);
     index.write(batch);

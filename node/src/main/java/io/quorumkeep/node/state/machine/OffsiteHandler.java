@@ -82,14 +82,10 @@ record OffsiteHandler(
         .offsite()
         .otherNameOf(mark, policy)
         .filter(other -> checksBases())
-        .map(
-            other ->
-                (mark.copy()
-                        + " and "
-                        + other
-                        + " are one archive or copies of one, which a policy")
-                    + " must not count twice; run 'quorumkeep offsite forget' for one name, and"
-                    + " follow to an empty location");
+        .map(other ->
+            (mark.copy() + " and " + other + " are one archive or copies of one, which a policy")
+                + " must not count twice; run 'quorumkeep offsite forget' for one name, and"
+                + " follow to an empty location");
   }
 
   private Verdict waive(OffsiteCommand.Waive waive) {

@@ -150,10 +150,9 @@ final class OffsiteRows {
     state.put(
         state
             .offsite()
-            .without(
-                mark ->
-                    !mark.isArchive()
-                        && OffsiteRule.whyNotOffsite(mark.copy(), state.membership()).isPresent()));
+            .without(mark ->
+                !mark.isArchive()
+                    && OffsiteRule.whyNotOffsite(mark.copy(), state.membership()).isPresent()));
   }
 
   /** Whatever a restore found has survived, though its confirmation may not have. */

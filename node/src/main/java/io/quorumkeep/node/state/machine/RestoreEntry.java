@@ -133,9 +133,8 @@ public final class RestoreEntry {
         record.details().stream()
             .filter(detail -> !OF_THE_CALLER.contains(detail.name()))
             // A token that revoked itself is named by this detail alone.
-            .filter(
-                detail ->
-                    !detail.name().equals("token") || operation.equals(Permission.LOG_IN.name()))
+            .filter(detail ->
+                !detail.name().equals("token") || operation.equals(Permission.LOG_IN.name()))
             .forEach(details::add);
       } else if (operation.equals(Permission.SCHEDULE_DESTRUCTION.name())) {
         details.add(new Detail("after", KeyCommand.ScheduleDestruction.LONGEST.toString()));

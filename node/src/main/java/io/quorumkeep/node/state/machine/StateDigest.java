@@ -32,27 +32,26 @@ public final class StateDigest {
     MessageDigest digest = Hashing.newSha256();
     tables.stream()
         .sorted(Comparator.comparingInt(Table::number))
-        .forEach(
-            table -> {
-              boolean[] any = {false};
-              rows.scan(
-                  table,
-                  FIRST,
-                  (key, value) -> {
-                    if (AuditSumRows.includes(table, key)) {
-                      return true;
-                    }
-                    if (!any[0]) {
-                      any[0] = true;
-                      digest.update((byte) table.number());
-                    }
-                    digest.update(
-                        ByteBuffer.allocate(8).putInt(key.length).putInt(value.length).array());
-                    digest.update(key);
-                    digest.update(value);
-                    return true;
-                  });
-            });
+        .forEach(table -> {
+          boolean[] any = {false};
+          rows.scan(
+              table,
+              FIRST,
+              (key, value) -> {
+                if (AuditSumRows.includes(table, key)) {
+                  return true;
+                }
+                if (!any[0]) {
+                  any[0] = true;
+                  digest.update((byte) table.number());
+                }
+                digest.update(
+                    ByteBuffer.allocate(8).putInt(key.length).putInt(value.length).array());
+                digest.update(key);
+                digest.update(value);
+                return true;
+              });
+        });
     return digest.digest();
   }
 }

@@ -31,15 +31,14 @@ public record Coverage(Instant start, Instant end, @Nullable Instant heldSince, 
         .ancestors().restores().stream()
             .filter(each -> sequence == 0 || each.sequence() > sequence)
             .filter(each -> !each.restoredAt().isBefore(start) && each.stateAt().isBefore(end))
-            .map(
-                each ->
-                    "The cluster was restored, and has no record of what happened from "
-                        + each.stateAt()
-                        + " to "
-                        + each.restoredAt()
-                        + ". Search the audit topic or files of "
-                        + each.formerClusterId()
-                        + ".")
+            .map(each ->
+                "The cluster was restored, and has no record of what happened from "
+                    + each.stateAt()
+                    + " to "
+                    + each.restoredAt()
+                    + ". Search the audit topic or files of "
+                    + each.formerClusterId()
+                    + ".")
             .toList();
   }
 }

@@ -124,19 +124,17 @@ public final class EscrowQueries {
   private List<Recipient> recipients(byte[] content, Instant made) {
     RecoveryKeys keys = state.offsite().recoveryKeys();
     return sealer.recipients(content).stream()
-        .map(
-            found ->
-                new Recipient(
-                    found.issuer(),
-                    found.serialNumber(),
-                    found.inImage(),
-                    found.configured()
-                        && !(found.inImage()
-                            && sealer.names().stream()
-                                .anyMatch(
-                                    name ->
-                                        RecoveryKeyName.hasSerial(name, found.serialNumber())
-                                            && keys.wasReusedSince(name, made)))))
+        .map(found ->
+            new Recipient(
+                found.issuer(),
+                found.serialNumber(),
+                found.inImage(),
+                found.configured()
+                    && !(found.inImage()
+                        && sealer.names().stream()
+                            .anyMatch(name ->
+                                RecoveryKeyName.hasSerial(name, found.serialNumber())
+                                    && keys.wasReusedSince(name, made)))))
         .toList();
   }
 }

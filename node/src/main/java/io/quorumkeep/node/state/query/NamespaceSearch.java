@@ -53,9 +53,8 @@ record NamespaceSearch(RowReader rows, Visibility visibility, boolean declaredOn
                 .distinct()
                 .filter(name -> name.equals(firstFrom(name)));
     return candidates
-        .filter(
-            name ->
-                visibility.mayRead(Permission.LIST_KEYS, ResourcePattern.allKeysOf(name).text()))
+        .filter(name ->
+            visibility.mayRead(Permission.LIST_KEYS, ResourcePattern.allKeysOf(name).text()))
         .limit(limit)
         .toList();
   }

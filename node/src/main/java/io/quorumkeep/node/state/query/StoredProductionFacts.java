@@ -152,12 +152,11 @@ record StoredProductionFacts(
     List<String> found = new ArrayList<>();
     SortedMap<String, NamespacePolicy> page = state.namespacePolicies("", name -> true, PAGE);
     while (!page.isEmpty() && found.size() < PAGE) {
-      page.forEach(
-          (name, policy) -> {
-            if (policy.approvals().containsValue(0)) {
-              found.add(name);
-            }
-          });
+      page.forEach((name, policy) -> {
+        if (policy.approvals().containsValue(0)) {
+          found.add(name);
+        }
+      });
       page = state.namespacePolicies(page.lastKey(), name -> true, PAGE);
     }
     return found;

@@ -60,8 +60,7 @@ public record VersionsInService(
   private static boolean protects(Key key, KeyVersion version, Instant now) {
     return Stream.of(KeyUseKind.values())
         .filter(kind -> kind.protects() && !kind.releases())
-        .anyMatch(
-            kind ->
-                KeyUseRules.check(key, version, kind, /* mayUseCompromised= */ false, now) == null);
+        .anyMatch(kind ->
+            KeyUseRules.check(key, version, kind, /* mayUseCompromised= */ false, now) == null);
   }
 }

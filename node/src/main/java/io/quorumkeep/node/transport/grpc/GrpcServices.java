@@ -62,9 +62,8 @@ public final class GrpcServices {
       CallDeadlines deadlines) {
     definition.addMethod(
         method,
-        ServerCalls.asyncUnaryCall(
-            (Q request, StreamObserver<A> observer) ->
-                answer((Message) request, observer, gateway, deadlines)));
+        ServerCalls.asyncUnaryCall((Q request, StreamObserver<A> observer) ->
+            answer((Message) request, observer, gateway, deadlines)));
   }
 
   /** Answers a call exactly once. gRPC has written a response out when {@code onNext} returns. */
@@ -95,14 +94,13 @@ public final class GrpcServices {
                   observer.onNext((A) answer);
                   return observer;
                 })
-            .whenComplete(
-                (sent, failure) -> {
-                  if (failure == null) {
-                    observer.onCompleted();
-                  } else {
-                    observer.onError(GrpcErrors.exception(ErrorStatusMapper.of(failure, null)));
-                  }
-                });
+            .whenComplete((sent, failure) -> {
+              if (failure == null) {
+                observer.onCompleted();
+              } else {
+                observer.onError(GrpcErrors.exception(ErrorStatusMapper.of(failure, null)));
+              }
+            });
   }
 
   /** The method as the schema has it. */

@@ -107,12 +107,11 @@ final class RetrievalStreamCall implements StreamObserver<StreamRetrieveKeysRequ
                   answer(tag, RetrieveKeyResult.newBuilder().setKey(key).build());
                   return this;
                 })
-            .whenComplete(
-                (sent, failure) -> {
-                  if (failure != null) {
-                    refuse(tag, failure);
-                  }
-                });
+            .whenComplete((sent, failure) -> {
+              if (failure != null) {
+                refuse(tag, failure);
+              }
+            });
   }
 
   private void refuse(long tag, Throwable failure) {

@@ -179,12 +179,11 @@ public final class HttpCall {
         };
     return deps.gateway()
         .answer(origin, deps.settings().requestTimeout(), request, id, tracked)
-        .whenComplete(
-            (response, failure) -> {
-              if (failure != null) {
-                refusals.failed(request, failure);
-              }
-            });
+        .whenComplete((response, failure) -> {
+          if (failure != null) {
+            refusals.failed(request, failure);
+          }
+        });
   }
 
   /** Ends as the adapter's answer does. If that is a refusal of its own, it is recorded first. */

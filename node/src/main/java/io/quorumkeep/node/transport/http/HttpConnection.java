@@ -271,17 +271,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter
     var unused =
         channel
             .writeAndFlush(response(current.call(), sent, goesOn))
-            .addListener(
-                written -> {
-                  if (room != null) {
-                    room.release();
-                  }
-                  if (goesOn && written.isSuccess()) {
-                    next();
-                  } else {
-                    close();
-                  }
-                });
+            .addListener(written -> {
+              if (room != null) {
+                room.release();
+              }
+              if (goesOn && written.isSuccess()) {
+                next();
+              } else {
+                close();
+              }
+            });
   }
 
   /** Answers a request that is not read to its end. The connection can carry no other. */

@@ -56,13 +56,11 @@ public final class JsonApiAdapter implements ProtocolAdapter {
       requireJson(call);
     }
     return identity(call, authentication)
-        .thenCompose(
-            who ->
-                call.ask(
-                    who,
-                    JsonMessages.read(match, call.query(), call.body()),
-                    (Message answer) ->
-                        new HttpApiResponse(200, HEADERS, JsonMessages.write(answer))));
+        .thenCompose(who ->
+            call.ask(
+                who,
+                JsonMessages.read(match, call.query(), call.body()),
+                (Message answer) -> new HttpApiResponse(200, HEADERS, JsonMessages.write(answer))));
   }
 
   @Override

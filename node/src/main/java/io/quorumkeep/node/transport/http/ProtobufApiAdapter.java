@@ -66,13 +66,11 @@ public final class ProtobufApiAdapter implements ProtocolAdapter {
       throw HttpRefusal.invalid("", "send \"Content-Type: " + MEDIA_TYPE + "\", and no query");
     }
     return JsonApiAdapter.identity(call, authentication)
-        .thenCompose(
-            who ->
-                call.ask(
-                    who,
-                    parse(type, call.body()),
-                    (Message response) ->
-                        new HttpApiResponse(200, HEADERS, response.toByteArray())));
+        .thenCompose(who ->
+            call.ask(
+                who,
+                parse(type, call.body()),
+                (Message response) -> new HttpApiResponse(200, HEADERS, response.toByteArray())));
   }
 
   @Override

@@ -150,10 +150,9 @@ final class KmipConnection extends ChannelInboundHandlerAdapter
         discardInput();
         var unused =
             write(response)
-                .addListener(
-                    sent -> {
-                      var unusedClosing = channel.pipeline().get(SslHandler.class).closeOutbound();
-                    });
+                .addListener(sent -> {
+                  var unusedClosing = channel.pipeline().get(SslHandler.class).closeOutbound();
+                });
       } else if (inbound.readableBytes() >= size) {
         begin((int) size);
       }
@@ -209,14 +208,13 @@ final class KmipConnection extends ChannelInboundHandlerAdapter
                 shared.settings().maxMessageBytes(),
                 bytes -> bytes <= SMALL_RESPONSE || reserve(2 * bytes))
             .thenAccept(response -> response.ifPresentOrElse(this::send, this::abandon))
-            .whenComplete(
-                (sent, failure) -> {
-                  request.wipe();
-                  if (failure != null) {
-                    TlsListener.closeAfter(channel, failure);
-                    abandon();
-                  }
-                });
+            .whenComplete((sent, failure) -> {
+              request.wipe();
+              if (failure != null) {
+                TlsListener.closeAfter(channel, failure);
+                abandon();
+              }
+            });
   }
 
   private Ttlv refusalOf(KmipException why) {
@@ -229,17 +227,16 @@ final class KmipConnection extends ChannelInboundHandlerAdapter
     go(Step.SENDING);
     var unused =
         write(response)
-            .addListener(
-                written -> {
-                  if (!written.isSuccess() || shared.connections().isDraining()) {
-                    abandon();
-                    return;
-                  }
-                  release();
-                  go(Step.IDLE);
-                  // Later, so that the other connections have their turn.
-                  channel.eventLoop().execute(this::advance);
-                });
+            .addListener(written -> {
+              if (!written.isSuccess() || shared.connections().isDraining()) {
+                abandon();
+                return;
+              }
+              release();
+              go(Step.IDLE);
+              // Later, so that the other connections have their turn.
+              channel.eventLoop().execute(this::advance);
+            });
   }
 
   private ChannelFuture write(Ttlv response) {

@@ -91,11 +91,10 @@ public final class ConnectionTable {
                 .min(
                     Comparator.comparing(Connection::isAnswering)
                         .thenComparingLong(Connection::lastUsed));
-    spared.ifPresent(
-        each -> {
-          leave(each);
-          each.close();
-        });
+    spared.ifPresent(each -> {
+      leave(each);
+      each.close();
+    });
     return spared.isPresent();
   }
 

@@ -94,9 +94,8 @@ public final class CallSpans extends ServerStreamTracer {
 
   /** Over HTTP, the method is known only after the request was translated. */
   public void rename(String system, String method) {
-    spans.forEach(
-        span ->
-            span.updateName(system + "/" + method).setAttribute(RpcAttributes.RPC_METHOD, method));
+    spans.forEach(span ->
+        span.updateName(system + "/" + method).setAttribute(RpcAttributes.RPC_METHOD, method));
   }
 
   /** Ends the spans. */
@@ -130,19 +129,18 @@ public final class CallSpans extends ServerStreamTracer {
   /** The values of a field in a message, in its items, or in what an item wraps. */
   private static Stream<Object> values(Message message, String name) {
     return message.getAllFields().entrySet().stream()
-        .flatMap(
-            each -> {
-              FieldDescriptor field = each.getKey();
-              if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
-                return field.getName().equals(name) ? Stream.of(each.getValue()) : Stream.empty();
-              }
-              if (field.isRepeated() && ITEMS.contains(field.getName())) {
-                return ((List<?>) each.getValue())
-                    .stream().flatMap(item -> values((Message) item, name));
-              }
-              return field.getRealContainingOneof() == null
-                  ? Stream.empty()
-                  : values((Message) each.getValue(), name);
-            });
+        .flatMap(each -> {
+          FieldDescriptor field = each.getKey();
+          if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
+            return field.getName().equals(name) ? Stream.of(each.getValue()) : Stream.empty();
+          }
+          if (field.isRepeated() && ITEMS.contains(field.getName())) {
+            return ((List<?>) each.getValue())
+                .stream().flatMap(item -> values((Message) item, name));
+          }
+          return field.getRealContainingOneof() == null
+              ? Stream.empty()
+              : values((Message) each.getValue(), name);
+        });
   }
 }

@@ -56,9 +56,8 @@ public final class CallTracer extends ServerStreamTracer.Factory {
     return CallSpans.of(
         Arrays.stream(coalesced.split(",", -1))
             .limit(TraceHeaders.MAX_PARENTS)
-            .map(
-                parent ->
-                    span(system, method, name -> name.equals(TraceHeaders.PARENT) ? parent : ""))
+            .map(parent ->
+                span(system, method, name -> name.equals(TraceHeaders.PARENT) ? parent : ""))
             .toList());
   }
 

@@ -51,12 +51,11 @@ public final class TraceExporter implements AutoCloseable {
       return new TraceExporter(null);
     }
     Map<String, String> properties = new TreeMap<>(DEFAULTS);
-    environment.forEach(
-        (name, value) -> {
-          if (name.startsWith(PREFIX)) {
-            properties.put(name.toLowerCase(Locale.ROOT).replace('_', '.'), value);
-          }
-        });
+    environment.forEach((name, value) -> {
+      if (name.startsWith(PREFIX)) {
+        properties.put(name.toLowerCase(Locale.ROOT).replace('_', '.'), value);
+      }
+    });
     try {
       return new TraceExporter(
           AutoConfiguredOpenTelemetrySdk.builder()

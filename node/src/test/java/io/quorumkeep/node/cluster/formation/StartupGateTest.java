@@ -33,10 +33,9 @@ class StartupGateTest {
   void givenOpeningFailsInAnyWay_whenTheGateOpens_thenTheNodeHaltsAndIsNotReady() {
     Error failure = new NoClassDefFoundError("a native transport");
     StartupGate gate =
-        start(
-            () -> {
-              throw failure;
-            });
+        start(() -> {
+          throw failure;
+        });
 
     fixture.runFor(Duration.ofSeconds(4));
 

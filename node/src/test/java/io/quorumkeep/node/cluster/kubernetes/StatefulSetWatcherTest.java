@@ -72,10 +72,9 @@ class StatefulSetWatcherTest {
 
     // On a busy machine, a call may time out before it has read that much.
     await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> api.get("/apis/apps/v1", "statefulsets/quorumkeep"))
-                    .hasMessageContaining("its response is longer than"));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> api.get("/apis/apps/v1", "statefulsets/quorumkeep"))
+                .hasMessageContaining("its response is longer than"));
   }
 
   private KubernetesApi api() {

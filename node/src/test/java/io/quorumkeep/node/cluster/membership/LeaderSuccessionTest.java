@@ -66,13 +66,9 @@ class LeaderSuccessionTest {
   private static LeaderSuccession ask(Map<String, MemberProgress> responses) {
     List<Peer> members =
         Stream.of("a", "b", "c", "listener", "self")
-            .map(
-                name ->
-                    new Peer(
-                        new PeerId(name),
-                        "127.0.0.1:7444",
-                        "127.0.0.1:7443",
-                        !name.equals("listener")))
+            .map(name ->
+                new Peer(
+                    new PeerId(name), "127.0.0.1:7444", "127.0.0.1:7443", !name.equals("listener")))
             .toList();
     return LeaderSuccession.ask(
             (peer, method, request, timeout) -> respond(responses.get(peer.value())),

@@ -35,12 +35,11 @@ final class AlgorithmDocument {
       String uses =
           USES.entrySet().stream()
               .filter(use -> !SchemeRegistry.forKey(use.getKey(), kind.label()).isEmpty())
-              .map(
-                  use ->
-                      use.getValue()
-                          + " ("
-                          + SchemeRegistry.forKey(use.getKey(), kind.label()).get(0).name()
-                          + ")")
+              .map(use ->
+                  use.getValue()
+                      + " ("
+                      + SchemeRegistry.forKey(use.getKey(), kind.label()).get(0).name()
+                      + ")")
               .collect(Collectors.joining(", "));
       int bits = KeyAlgorithm.valueOf(kind.label()).strengthBits();
       table.append(

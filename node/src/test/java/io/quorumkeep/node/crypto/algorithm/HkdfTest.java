@@ -23,15 +23,14 @@ class HkdfTest {
             Hkdf.SHA_256, new SHA256Digest(),
             Hkdf.SHA_384, new SHA384Digest(),
             Hkdf.SHA_512, new SHA512Digest())
-        .forEach(
-            (hkdf, digest) -> {
-              int block = hkdf.blockBytes();
-              for (int length : new int[] {1, block, block + 1, hkdf.maxBytes()}) {
-                for (int size : new int[] {0, 1, 64, 129}) {
-                  assertSame(hkdf, digest, size, length);
-                }
-              }
-            });
+        .forEach((hkdf, digest) -> {
+          int block = hkdf.blockBytes();
+          for (int length : new int[] {1, block, block + 1, hkdf.maxBytes()}) {
+            for (int size : new int[] {0, 1, 64, 129}) {
+              assertSame(hkdf, digest, size, length);
+            }
+          }
+        });
   }
 
   private void assertSame(Hkdf hkdf, Digest digest, int size, int length) {

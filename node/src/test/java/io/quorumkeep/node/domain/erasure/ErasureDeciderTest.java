@@ -238,12 +238,11 @@ class ErasureDeciderTest {
           .isInstanceOf(CorruptLogException.class);
     }
     reach(Stage.STARTED);
-    assertThatThrownBy(
-            () ->
-                ErasureEvolution.evolve(
-                    state,
-                    new ErasureEvent.Started(NOON, 2, ALICE.uri(), "", MEMBERS),
-                    this::materialOf))
+    assertThatThrownBy(() ->
+            ErasureEvolution.evolve(
+                state,
+                new ErasureEvent.Started(NOON, 2, ALICE.uri(), "", MEMBERS),
+                this::materialOf))
         .isInstanceOf(CorruptLogException.class);
   }
 

@@ -133,14 +133,13 @@ class KeyHistoryTest {
             .isFalse();
         versions.put(event.version(), after);
       }
-      destroyed.forEach(
-          number ->
-              versions.computeIfPresent(
-                  number,
-                  (n, version) ->
-                      version.state() == DESTROYED
-                          ? version
-                          : KeyEvolution.evolveVersion(version, event)));
+      destroyed.forEach(number ->
+          versions.computeIfPresent(
+              number,
+              (n, version) ->
+                  version.state() == DESTROYED
+                      ? version
+                      : KeyEvolution.evolveVersion(version, event)));
     }
 
     void check() {

@@ -174,13 +174,12 @@ class KeyLifecycleModelTest {
         versions.put(
             event.version(), KeyEvolution.evolveVersion(versions.get(event.version()), event));
       }
-      destroyed.forEach(
-          number -> {
-            KeyVersion version = Objects.requireNonNull(versions.get(number));
-            if (version.state() != KeyState.DESTROYED) {
-              versions.put(number, KeyEvolution.evolveVersion(version, event));
-            }
-          });
+      destroyed.forEach(number -> {
+        KeyVersion version = Objects.requireNonNull(versions.get(number));
+        if (version.state() != KeyState.DESTROYED) {
+          versions.put(number, KeyEvolution.evolveVersion(version, event));
+        }
+      });
     }
 
     Set<String> deadlines() {
@@ -188,9 +187,8 @@ class KeyLifecycleModelTest {
       KeyDeadline.of(key).forEach(deadline -> all.add(text(deadline)));
       versions
           .values()
-          .forEach(
-              version ->
-                  KeyDeadline.of(NAME, version).forEach(deadline -> all.add(text(deadline))));
+          .forEach(version ->
+              KeyDeadline.of(NAME, version).forEach(deadline -> all.add(text(deadline))));
       return all;
     }
 

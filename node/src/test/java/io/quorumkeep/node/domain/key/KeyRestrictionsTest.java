@@ -131,16 +131,15 @@ class KeyRestrictionsTest {
     Key due = key(CIPHER, ATTRIBUTES).withSchedule(new KeySchedule(null, NOON, null));
 
     assertThat(IntStream.rangeClosed(1, 9).boxed())
-        .filteredOn(
-            next ->
-                ScheduledActionDecider.decide(
-                        due,
-                        null,
-                        new ScheduledActionDecider.Due(
-                            ScheduledActionKind.ROTATE, 0, next, material(next)),
-                        NOON,
-                        2)
-                    instanceof KeyDecision.Accepted)
+        .filteredOn(next ->
+            ScheduledActionDecider.decide(
+                    due,
+                    null,
+                    new ScheduledActionDecider.Due(
+                        ScheduledActionKind.ROTATE, 0, next, material(next)),
+                    NOON,
+                    2)
+                instanceof KeyDecision.Accepted)
         .containsExactly(6);
   }
 

@@ -194,11 +194,10 @@ class KeyUseRulesTest {
     table
         .lines()
         .skip(1)
-        .forEach(
-            line -> {
-              List<String> cells = List.of(line.strip().split("\\s+"));
-              rows.put(KeyState.valueOf(cells.get(0)), cells.subList(1, cells.size()));
-            });
+        .forEach(line -> {
+          List<String> cells = List.of(line.strip().split("\\s+"));
+          rows.put(KeyState.valueOf(cells.get(0)), cells.subList(1, cells.size()));
+        });
     assertThat(rows).hasSize(KeyState.values().length);
     return rows;
   }

@@ -53,16 +53,15 @@ class GrantQuotaTest {
   private static GrantSet allowsOf(Principal creator, int count) {
     return GrantSet.of(
         IntStream.range(0, count)
-            .mapToObj(
-                number ->
-                    new Grant(
-                        "g" + number,
-                        new PrincipalPattern("spiffe://example.org/app" + number),
-                        ResourcePattern.EVERYTHING,
-                        List.of(Permission.ENCRYPT),
-                        ALLOW,
-                        Instant.EPOCH,
-                        creator.uri()))
+            .mapToObj(number ->
+                new Grant(
+                    "g" + number,
+                    new PrincipalPattern("spiffe://example.org/app" + number),
+                    ResourcePattern.EVERYTHING,
+                    List.of(Permission.ENCRYPT),
+                    ALLOW,
+                    Instant.EPOCH,
+                    creator.uri()))
             .toList());
   }
 }

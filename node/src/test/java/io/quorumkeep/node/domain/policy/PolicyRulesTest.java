@@ -142,14 +142,13 @@ class PolicyRulesTest {
     assertThatThrownBy(() -> create("G")).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new PolicyCommand.Revoke(""))
         .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(
-            () ->
-                new PolicyCommand.Create(
-                    "g",
-                    new PrincipalPattern(APP),
-                    ResourcePattern.EVERYTHING,
-                    List.of(),
-                    GrantEffect.ALLOW))
+    assertThatThrownBy(() ->
+            new PolicyCommand.Create(
+                "g",
+                new PrincipalPattern(APP),
+                ResourcePattern.EVERYTHING,
+                List.of(),
+                GrantEffect.ALLOW))
         .isInstanceOf(IllegalArgumentException.class);
   }
 

@@ -132,10 +132,9 @@ class ProductionCheckTest {
     small.zones = List.of("a", "b");
     assertThat(small.findings(Finding.State.GAP)).contains("voters");
     assertThat(Safeguard.values())
-        .filteredOn(
-            each ->
-                CHANGES.stream()
-                    .noneMatch(change -> Safeguard.ofGap(change.getKey()).orElseThrow() == each))
+        .filteredOn(each ->
+            CHANGES.stream()
+                .noneMatch(change -> Safeguard.ofGap(change.getKey()).orElseThrow() == each))
         .containsExactly(Safeguard.VOTERS, Safeguard.HOSTS, Safeguard.CUSTODY);
   }
 
@@ -235,15 +234,14 @@ class ProductionCheckTest {
     Path page = Path.of("..", "SECURITY.md");
     String rows =
         Arrays.stream(Safeguard.values())
-            .map(
-                each ->
-                    "| `"
-                        + each.id()
-                        + "` | "
-                        + each.requirement()
-                        + " | "
-                        + each.consequence()
-                        + " |\n")
+            .map(each ->
+                "| `"
+                    + each.id()
+                    + "` | "
+                    + each.requirement()
+                    + " | "
+                    + each.consequence()
+                    + " |\n")
             .collect(Collectors.joining());
     String header = "| safeguard | requirement | without it |\n| --- | --- | --- |\n";
     if (Boolean.getBoolean("quorumkeep.regenerate")) {

@@ -36,10 +36,9 @@ class TrustRulesTest {
 
   @BeforeEach
   void form() {
-    NODES.forEach(
-        node ->
-            members =
-                members.enter(node, new Contact(node, node + ":1", node + ":2"), true, 1).after());
+    NODES.forEach(node ->
+        members =
+            members.enter(node, new Contact(node, node + ":1", node + ":2"), true, 1).after());
   }
 
   @ParameterizedTest
@@ -122,10 +121,8 @@ class TrustRulesTest {
     retired =
         Retirements.of(
             IntStream.range(0, TrustRules.MAX_BY_ONE)
-                .mapToObj(
-                    i ->
-                        new Retirement(
-                            TrustKind.UNKNOWN, "k" + i, "", null, NOW, ADMIN.principal()))
+                .mapToObj(i ->
+                    new Retirement(TrustKind.UNKNOWN, "k" + i, "", null, NOW, ADMIN.principal()))
                 .toList());
     TrustCommand command = new TrustCommand("x", "spiffe://t/app", null);
 

@@ -101,13 +101,12 @@ public final class FakeKms implements AutoCloseable, TimeSource {
   public void save(Path file) throws IOException {
     Stream<String> lines =
         entries.entrySet().stream()
-            .map(
-                each ->
-                    String.join(
-                        " ",
-                        HexFormat.of().formatHex(each.getKey().toByteArray()),
-                        Integer.toString(each.getValue().version()),
-                        HexFormat.of().formatHex(each.getValue().plaintext().toByteArray())));
+            .map(each ->
+                String.join(
+                    " ",
+                    HexFormat.of().formatHex(each.getKey().toByteArray()),
+                    Integer.toString(each.getValue().version()),
+                    HexFormat.of().formatHex(each.getValue().plaintext().toByteArray())));
     Files.write(file, lines.sorted().toList());
   }
 

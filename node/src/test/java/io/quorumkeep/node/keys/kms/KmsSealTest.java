@@ -223,9 +223,8 @@ class KmsSealTest {
     }
     SDK_SETTINGS.stream()
         .filter(each -> environment.containsKey(each.environmentVariable()))
-        .forEach(
-            each ->
-                System.setProperty(each.property(), environment.get(each.environmentVariable())));
+        .forEach(each ->
+            System.setProperty(each.property(), environment.get(each.environmentVariable())));
     return kms.seal(kind, environment, Duration.ofSeconds(30));
   }
 

@@ -58,10 +58,9 @@ public final class SoftHsm {
     return LIBRARIES.stream()
         .filter(Files::exists)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "this test needs a PKCS#11 token: install the Debian package softhsm2"));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "this test needs a PKCS#11 token: install the Debian package softhsm2"));
   }
 
   /** Makes an empty token, and returns its slot. */

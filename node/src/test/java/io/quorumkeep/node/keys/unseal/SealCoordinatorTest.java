@@ -58,13 +58,12 @@ class SealCoordinatorTest {
     orders.poll();
 
     CompletableFuture<SealCoordinator.Report> report =
-        materials.use(
-            () -> {
-              CompletableFuture<SealCoordinator.Report> asked = orders.confirm();
-              runOnce();
-              assertThat(asked).isNotDone();
-              return asked;
-            });
+        materials.use(() -> {
+          CompletableFuture<SealCoordinator.Report> asked = orders.confirm();
+          runOnce();
+          assertThat(asked).isNotDone();
+          return asked;
+        });
 
     assertThat(report.join().unconfirmed()).isEmpty();
   }

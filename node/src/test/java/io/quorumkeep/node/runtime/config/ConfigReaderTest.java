@@ -670,16 +670,15 @@ class ConfigReaderTest {
 
     assertThat(ends)
         .hasSizeGreaterThan(40)
-        .allSatisfy(
-            end -> {
-              NodeConfig config = read(MINIMAL, end);
-              assertThat(NodeSettings.raftSettings(config)).isNotNull();
-              assertThat(NodeSettings.batchSettings(config)).isNotNull();
-              assertThat(NodeSettings.apiLimits(config.limits())).isNotNull();
-              assertThat(RocksTuning.DEFAULT.withBlockCache(config.store().blockCacheBytes()))
-                  .isNotNull();
-              assertThat(PublisherSettings.standard(config.audit().outboxMaxRecords())).isNotNull();
-            });
+        .allSatisfy(end -> {
+          NodeConfig config = read(MINIMAL, end);
+          assertThat(NodeSettings.raftSettings(config)).isNotNull();
+          assertThat(NodeSettings.batchSettings(config)).isNotNull();
+          assertThat(NodeSettings.apiLimits(config.limits())).isNotNull();
+          assertThat(RocksTuning.DEFAULT.withBlockCache(config.store().blockCacheBytes()))
+              .isNotNull();
+          assertThat(PublisherSettings.standard(config.audit().outboxMaxRecords())).isNotNull();
+        });
   }
 
   /** Kubernetes makes them in each pod, for each service of the namespace. */
@@ -843,17 +842,15 @@ class ConfigReaderTest {
     List<String> handbook = Files.readAllLines(Path.of("../docs/reference/configuration.md"));
 
     assertThat(source.keys()).hasSizeGreaterThan(35);
-    keys.forEach(
-        (key, defaultText) ->
-            assertThat(handbook)
-                .as(key)
-                .anyMatch(
-                    line ->
-                        line.startsWith("| `" + key + "` |")
-                            && line.contains(
-                                defaultText.equals("required") || defaultText.equals("none")
-                                    ? "| " + defaultText + " |"
-                                    : "| `" + defaultText + "` |")));
+    keys.forEach((key, defaultText) ->
+        assertThat(handbook)
+            .as(key)
+            .anyMatch(line ->
+                line.startsWith("| `" + key + "` |")
+                    && line.contains(
+                        defaultText.equals("required") || defaultText.equals("none")
+                            ? "| " + defaultText + " |"
+                            : "| `" + defaultText + "` |")));
     assertThat(handbook.stream().filter(line -> line.startsWith("| `"))).hasSize(keys.size());
   }
 

@@ -200,11 +200,9 @@ class IssuerSettingsTest {
                     "email_verified",
                     true));
 
-    tokens.forEach(
-        (provider, claims) ->
-            assertThat(requireNonNull(recipes.get(provider)).rules().get(0).principalOf(claims))
-                .contains(
-                    "spiffe://example.org/people/" + (provider.equals("entra") ? oid : "kim")));
+    tokens.forEach((provider, claims) ->
+        assertThat(requireNonNull(recipes.get(provider)).rules().get(0).principalOf(claims))
+            .contains("spiffe://example.org/people/" + (provider.equals("entra") ? oid : "kim")));
     assertThat(
             requireNonNull(recipes.get("entra"))
                 .groups()

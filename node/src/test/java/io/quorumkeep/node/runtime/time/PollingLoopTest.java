@@ -19,12 +19,11 @@ class PollingLoopTest {
 
   @Test
   void givenWorkUnderWay_whenItFails_thenLooksGoOnOnlyAfterThat() {
-    loop.start(
-        () -> {
-          if (++polls == 1) {
-            loop.await(work, failures::add);
-          }
-        });
+    loop.start(() -> {
+      if (++polls == 1) {
+        loop.await(work, failures::add);
+      }
+    });
     scheduler.runFor(SECOND.multipliedBy(5));
     assertThat(polls).isEqualTo(1);
 
@@ -37,13 +36,12 @@ class PollingLoopTest {
 
   @Test
   void givenHurry_whenTheWorkEnds_thenOneLookComesAtOnceAndThePaceStays() {
-    loop.start(
-        () -> {
-          if (++polls == 1) {
-            loop.await(work, failures::add);
-            loop.hurry();
-          }
-        });
+    loop.start(() -> {
+      if (++polls == 1) {
+        loop.await(work, failures::add);
+        loop.hurry();
+      }
+    });
 
     work.complete("done");
     scheduler.runFor(Duration.ZERO);
@@ -55,12 +53,11 @@ class PollingLoopTest {
 
   @Test
   void givenStoppedLoop_whenHurriedWorkEnds_thenNoLookComes() {
-    loop.start(
-        () -> {
-          polls++;
-          loop.await(work, failures::add);
-          loop.hurry();
-        });
+    loop.start(() -> {
+      polls++;
+      loop.await(work, failures::add);
+      loop.hurry();
+    });
     scheduler.runFor(Duration.ZERO);
 
     loop.stop();

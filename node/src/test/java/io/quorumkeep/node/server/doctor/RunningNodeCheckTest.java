@@ -72,16 +72,15 @@ class RunningNodeCheckTest {
       throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     HttpServer server = HttpServer.create(new InetSocketAddress(loopback, 0), 0);
-    pages.forEach(
-        (path, text) ->
-            server.createContext(
-                path,
-                exchange -> {
-                  try (exchange) {
-                    exchange.sendResponseHeaders(200, 0);
-                    exchange.getResponseBody().write(text.getBytes(UTF_8));
-                  }
-                }));
+    pages.forEach((path, text) ->
+        server.createContext(
+            path,
+            exchange -> {
+              try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(text.getBytes(UTF_8));
+              }
+            }));
     server.start();
     try {
       return RunningNodeCheck.of(

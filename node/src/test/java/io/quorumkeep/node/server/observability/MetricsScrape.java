@@ -199,13 +199,12 @@ record MetricsScrape(Map<String, Family> families) {
     /** The values of the buckets of each series, in the order given. */
     List<List<Double>> buckets() {
       Map<String, List<Double>> bySeries = new LinkedHashMap<>();
-      samples.forEach(
-          (series, value) -> {
-            if (series.startsWith(name + "_bucket")) {
-              String rest = series.replaceAll("le=\"[^\"]*\"", "");
-              bySeries.computeIfAbsent(rest, any -> new ArrayList<>()).add(value);
-            }
-          });
+      samples.forEach((series, value) -> {
+        if (series.startsWith(name + "_bucket")) {
+          String rest = series.replaceAll("le=\"[^\"]*\"", "");
+          bySeries.computeIfAbsent(rest, any -> new ArrayList<>()).add(value);
+        }
+      });
       return List.copyOf(bySeries.values());
     }
   }

@@ -101,9 +101,8 @@ class OperationsServerTest {
   void givenALeaderToOffload_whenProbed_thenItIsReadyButNotPreferred() throws Exception {
     assertThat(get("/preferred").statusCode()).isEqualTo(200);
 
-    server.servePreference(
-        callers ->
-            List.of(HealthCheck.required("offload", () -> Optional.of("this node is the leader"))));
+    server.servePreference(callers ->
+        List.of(HealthCheck.required("offload", () -> Optional.of("this node is the leader"))));
 
     assertThat(get("/readyz").statusCode()).isEqualTo(200);
     assertThat(get("/preferred").statusCode()).isEqualTo(503);
@@ -219,11 +218,10 @@ class OperationsServerTest {
       throws Exception {
     CountDownLatch go = new CountDownLatch(1);
     AtomicInteger made = new AtomicInteger();
-    server.serveDigest(
-        () -> {
-          awaitQuietly(go);
-          return "digest " + made.incrementAndGet();
-        });
+    server.serveDigest(() -> {
+      awaitQuietly(go);
+      return "digest " + made.incrementAndGet();
+    });
     List<CompletableFuture<HttpResponse<String>>> digests = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       digests.add(
@@ -244,10 +242,9 @@ class OperationsServerTest {
   @Test
   void givenServerStarted_whenLookedAt_thenOnLoopbackOnlyAndItsPortTaken() {
     assertThat(OperationsServer.loopback(1).getAddress().isLoopbackAddress()).isTrue();
-    assertThatThrownBy(
-            () ->
-                OperationsServer.start(
-                    OperationsServer.loopback(server.port()), metrics, List.of(), List.of()))
+    assertThatThrownBy(() ->
+            OperationsServer.start(
+                OperationsServer.loopback(server.port()), metrics, List.of(), List.of()))
         .isInstanceOf(UncheckedIOException.class)
         .hasMessageContaining(String.valueOf(server.port()));
   }

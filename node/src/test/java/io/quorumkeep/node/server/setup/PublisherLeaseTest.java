@@ -39,22 +39,20 @@ class PublisherLeaseTest {
   /** Each letter is the topic of a node, and a space stands for a file. */
   private void start(String topics) {
     IntStream.range(0, 4)
-        .forEach(
-            n ->
-                nodes.add(
-                    new PublisherLease(
-                        new PublisherLease.Dependencies(
-                            ByteString.copyFromUtf8(topics.substring(n, n + 1).strip()),
-                            BACKLOG_LIMIT,
-                            () -> status(n),
-                            () -> new PublisherLease.Progress(head, published),
-                            (peer, method, body, timeout) ->
-                                call(n, peer.value().charAt(1) - '0', body),
-                            isOn ->
-                                assertThat(isOn ? publishing.add(n) : publishing.remove(n))
-                                    .isTrue(),
-                            blamed::add),
-                        time)));
+        .forEach(n ->
+            nodes.add(
+                new PublisherLease(
+                    new PublisherLease.Dependencies(
+                        ByteString.copyFromUtf8(topics.substring(n, n + 1).strip()),
+                        BACKLOG_LIMIT,
+                        () -> status(n),
+                        () -> new PublisherLease.Progress(head, published),
+                        (peer, method, body, timeout) ->
+                            call(n, peer.value().charAt(1) - '0', body),
+                        isOn ->
+                            assertThat(isOn ? publishing.add(n) : publishing.remove(n)).isTrue(),
+                        blamed::add),
+                    time)));
     nodes.get(leader).role(true);
   }
 

@@ -60,9 +60,8 @@ final class RandomValues {
         random.nextLong(1L << 40),
         Stream.generate(() -> of(Command.class))
             .limit(commands)
-            .map(
-                some ->
-                    new Command(any(origins), some.requestId(), some.requestHash(), some.body()))
+            .map(some ->
+                new Command(any(origins), some.requestId(), some.requestHash(), some.body()))
             .toList());
   }
 

@@ -104,18 +104,16 @@ class StorageCodecTest {
     variants.add(message.toBuilder().setUnknownFields(later).build());
     message
         .getAllFields()
-        .forEach(
-            (field, content) -> {
-              Message.Builder changed = message.toBuilder();
-              if (content instanceof Message inner) {
-                withUnknownField(inner)
-                    .forEach(each -> variants.add(changed.setField(field, each).build()));
-              } else if (content instanceof List<?> all && all.get(0) instanceof Message inner) {
-                withUnknownField(inner)
-                    .forEach(
-                        each -> variants.add(changed.setRepeatedField(field, 0, each).build()));
-              }
-            });
+        .forEach((field, content) -> {
+          Message.Builder changed = message.toBuilder();
+          if (content instanceof Message inner) {
+            withUnknownField(inner)
+                .forEach(each -> variants.add(changed.setField(field, each).build()));
+          } else if (content instanceof List<?> all && all.get(0) instanceof Message inner) {
+            withUnknownField(inner)
+                .forEach(each -> variants.add(changed.setRepeatedField(field, 0, each).build()));
+          }
+        });
     return variants;
   }
 

@@ -29,14 +29,12 @@ record StoredKind(
     return Stream.concat(
         Stream.of(StorageCodec.class.getFields()).flatMap(StoredKind::of),
         RecordReflection.recordsOf(CommandBody.class)
-            .map(
-                body ->
-                    new StoredKind(
-                        "Command." + body.getSimpleName(),
-                        "Command",
-                        any(command),
-                        values ->
-                            new LogMessages.Command(1, 2, 3, 4, (CommandBody) values.of(body)))));
+            .map(body ->
+                new StoredKind(
+                    "Command." + body.getSimpleName(),
+                    "Command",
+                    any(command),
+                    values -> new LogMessages.Command(1, 2, 3, 4, (CommandBody) values.of(body)))));
   }
 
   private static Stream<StoredKind> of(Field constant) {
@@ -49,16 +47,15 @@ record StoredKind(
       throw new AssertionError(e);
     }
     return RecordReflection.recordsOf(of)
-        .map(
-            each ->
-                new StoredKind(
-                    (of == DomainEvent.class && each.isMemberClass()
-                            ? each.getEnclosingClass().getSimpleName() + "."
-                            : "")
-                        + StorageCodec.messageName(each),
-                    StorageCodec.messageName(of),
-                    stored,
-                    values -> values.of(each)));
+        .map(each ->
+            new StoredKind(
+                (of == DomainEvent.class && each.isMemberClass()
+                        ? each.getEnclosingClass().getSimpleName() + "."
+                        : "")
+                    + StorageCodec.messageName(each),
+                StorageCodec.messageName(of),
+                stored,
+                values -> values.of(each)));
   }
 
   @SuppressWarnings("unchecked")

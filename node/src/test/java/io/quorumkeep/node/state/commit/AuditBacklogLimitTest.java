@@ -40,11 +40,9 @@ class AuditBacklogLimitTest {
               "CreateKey parent: 'namespaces/a' key_id: 'b' algorithm: KEY_ALGORITHM_AES_256"));
       node.refuse(RequestFailure.AUDIT_OUTBOX_FULL);
 
-      assertThatThrownBy(
-              () ->
-                  node.ask(
-                      SingleNode.ADMIN,
-                      TextRequests.parse("RetrieveKey name: 'namespaces/a/keys/b'")))
+      assertThatThrownBy(() ->
+              node.ask(
+                  SingleNode.ADMIN, TextRequests.parse("RetrieveKey name: 'namespaces/a/keys/b'")))
           .hasMessageContaining("audit records");
       assertThatThrownBy(
               () -> node.ask(new Principal("spiffe://a/stranger"), TextRequests.parse("Seal")))

@@ -32,17 +32,16 @@ class BatchControllerTest {
     long began = node.scheduler.nanos();
     node.commit.submit(
         IntStream.range(0, requests)
-            .<PendingRequest>mapToObj(
-                i ->
-                    node.new Told(node.command(CommitFixture.CALLER, 10)) {
-                      @Override
-                      protected void completed(CommandOutcome how) {
-                        longestNanos = Math.max(longestNanos, node.scheduler.nanos() - began);
-                        if (i == 0) {
-                          node.scheduler.after(PAUSE, () -> call(requests));
-                        }
-                      }
-                    })
+            .<PendingRequest>mapToObj(i ->
+                node.new Told(node.command(CommitFixture.CALLER, 10)) {
+                  @Override
+                  protected void completed(CommandOutcome how) {
+                    longestNanos = Math.max(longestNanos, node.scheduler.nanos() - began);
+                    if (i == 0) {
+                      node.scheduler.after(PAUSE, () -> call(requests));
+                    }
+                  }
+                })
             .toList());
   }
 

@@ -138,11 +138,10 @@ class AfterRestoreTest {
       String operation = TextRequests.schema(method).permissions().get(0).name();
       assertThat(result.changes(outcomeOf(declared)))
           .as("the outcomes are %s", result.changes())
-          .anyMatch(
-              change ->
-                  change.detail("method").isEmpty()
-                      ? change.record().operation().equals(operation)
-                      : change.detail("method").equals(method));
+          .anyMatch(change ->
+              change.detail("method").isEmpty()
+                  ? change.record().operation().equals(operation)
+                  : change.detail("method").equals(method));
     }
   }
 

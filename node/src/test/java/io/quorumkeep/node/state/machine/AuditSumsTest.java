@@ -229,10 +229,9 @@ class AuditSumsTest {
       assertThat(totals(day(0), day(1))).isEmpty();
       assertThat(sums(null, day(9))).isNotEmpty();
       assertThat(covered)
-          .allMatch(
-              each ->
-                  StateMachineFixture.START.plus(Duration.ofDays(1)).equals(each.heldSince())
-                      && !each.gaps().isEmpty());
+          .allMatch(each ->
+              StateMachineFixture.START.plus(Duration.ofDays(1)).equals(each.heldSince())
+                  && !each.gaps().isEmpty());
     }
   }
 
@@ -306,9 +305,8 @@ class AuditSumsTest {
   private Map<String, Long> counted(int from, int to) {
     return whole.audit().stream()
         .filter(each -> each.operation().equals("RETRIEVE_KEY") && each.reason().isEmpty())
-        .filter(
-            each ->
-                each.timeMs() >= day(from).toEpochMilli() && each.timeMs() < day(to).toEpochMilli())
+        .filter(each ->
+            each.timeMs() >= day(from).toEpochMilli() && each.timeMs() < day(to).toEpochMilli())
         .collect(Collectors.groupingBy(AuditRecord::principal, Collectors.counting()));
   }
 

@@ -117,19 +117,17 @@ final class BoundaryRequests {
     OperationRegistry operations = OperationRegistry.all();
     BoundaryRequests requests = new BoundaryRequests();
     ApiMethods.all().stream()
-        .filter(
-            method ->
-                operations.has(
-                    ((ProtoMethodDescriptorSupplier)
-                            Objects.requireNonNull(method.getSchemaDescriptor()))
-                        .getMethodDescriptor()))
+        .filter(method ->
+            operations.has(
+                ((ProtoMethodDescriptorSupplier)
+                        Objects.requireNonNull(method.getSchemaDescriptor()))
+                    .getMethodDescriptor()))
         .sorted(Comparator.comparing(method -> method.getFullMethodName()))
-        .forEach(
-            method -> {
-              Message good = good(method);
-              requests.found.put(method.getBareMethodName(), good);
-              requests.vary(good, method.getBareMethodName(), changed -> changed, DEPTH);
-            });
+        .forEach(method -> {
+          Message good = good(method);
+          requests.found.put(method.getBareMethodName(), good);
+          requests.vary(good, method.getBareMethodName(), changed -> changed, DEPTH);
+        });
     return Collections.unmodifiableMap(requests.found);
   }
 

@@ -206,19 +206,17 @@ public final class EventReplay {
     if (!replay.grants.roles().all().equals(new StateReader(from).grantSet().roles().all())) {
       throw new CorruptLogException("the events do not give the roles that the store holds");
     }
-    replay.namespaces.forEach(
-        (name, last) -> {
-          if (!Objects.equals(new StateReader(from).namespace(name), last.settings())) {
-            throw new CorruptLogException("the events do not give the namespace " + name);
-          }
-        });
-    replay.aliases.forEach(
-        (name, target) -> {
-          AliasTarget stored = new StateReader(from).alias(name);
-          if (!Objects.equals(stored, target.keyId().isEmpty() ? null : target)) {
-            throw new CorruptLogException("the events do not give the alias " + name);
-          }
-        });
+    replay.namespaces.forEach((name, last) -> {
+      if (!Objects.equals(new StateReader(from).namespace(name), last.settings())) {
+        throw new CorruptLogException("the events do not give the namespace " + name);
+      }
+    });
+    replay.aliases.forEach((name, target) -> {
+      AliasTarget stored = new StateReader(from).alias(name);
+      if (!Objects.equals(stored, target.keyId().isEmpty() ? null : target)) {
+        throw new CorruptLogException("the events do not give the alias " + name);
+      }
+    });
     AuditRows.read(
         from,
         new JcaSha256(),
@@ -366,28 +364,23 @@ public final class EventReplay {
     try (KeyValueStore.Batch batch = into.begin()) {
       keys.forEach(
           (name, key) -> batch.put(Table.KEYS, RowKeys.key(name), StorageCodec.KEY.encode(key)));
-      versions.forEach(
-          (id, version) ->
-              batch.put(
-                  Table.VERSIONS,
-                  RowKeys.version(id.key(), id.version()),
-                  StorageCodec.VERSION.encode(version)));
-      usages.forEach(
-          (id, usage) ->
-              batch.put(
-                  Table.USAGE,
-                  RowKeys.version(id.key(), id.version()),
-                  StorageCodec.USAGE.encode(usage)));
-      policies.forEach(
-          (namespace, policy) ->
-              batch.put(
-                  Table.NAMESPACES,
-                  RowKeys.namespacePolicy(namespace),
-                  StorageCodec.NAMESPACE_POLICY.encode(policy)));
-      proposals.forEach(
-          (id, proposal) ->
-              batch.put(
-                  Table.PROPOSALS, RowKeys.proposal(id), StorageCodec.PROPOSAL.encode(proposal)));
+      versions.forEach((id, version) ->
+          batch.put(
+              Table.VERSIONS,
+              RowKeys.version(id.key(), id.version()),
+              StorageCodec.VERSION.encode(version)));
+      usages.forEach((id, usage) ->
+          batch.put(
+              Table.USAGE,
+              RowKeys.version(id.key(), id.version()),
+              StorageCodec.USAGE.encode(usage)));
+      policies.forEach((namespace, policy) ->
+          batch.put(
+              Table.NAMESPACES,
+              RowKeys.namespacePolicy(namespace),
+              StorageCodec.NAMESPACE_POLICY.encode(policy)));
+      proposals.forEach((id, proposal) ->
+          batch.put(Table.PROPOSALS, RowKeys.proposal(id), StorageCodec.PROPOSAL.encode(proposal)));
       history.forEach(row -> batch.put(Table.KEY_HISTORY, row, FIRST));
       into.scan(
           Table.GRANTS,

@@ -216,11 +216,9 @@ class JudgedRequestsTest {
     Map<ByteString, String> entries = new LinkedHashMap<>();
     BoundaryRequests.all()
         .forEach((name, request) -> entries.putIfAbsent(entry(next, command(request)), name));
-    entries.forEach(
-        (entry, name) ->
-            rows.add(
-                new Row(
-                    name, entry, courts.stream().map(court -> court.evaluate(entry)).toList())));
+    entries.forEach((entry, name) ->
+        rows.add(
+            new Row(name, entry, courts.stream().map(court -> court.evaluate(entry)).toList())));
     return rows;
   }
 

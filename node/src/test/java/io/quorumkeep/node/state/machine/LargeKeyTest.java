@@ -61,11 +61,10 @@ class LargeKeyTest {
     int entries = workOff();
 
     assertThat(stores.get(0).batches.subList(before, before + entries))
-        .allSatisfy(
-            batch -> {
-              assertThat(batch.rows()).isLessThan(MOST_ROWS);
-              assertThat(batch.bytes()).isLessThan(MOST_BYTES);
-            });
+        .allSatisfy(batch -> {
+          assertThat(batch.rows()).isLessThan(MOST_ROWS);
+          assertThat(batch.bytes()).isLessThan(MOST_BYTES);
+        });
     assertThat(Objects.requireNonNull(replica.state().key(Requests.KEY)).state())
         .isEqualTo(KeyState.DESTROYED);
     for (int version = 1; version <= VERSIONS; version++) {

@@ -83,9 +83,8 @@ class LostNamesTest extends RestoreFixture {
     restore(nothing(), false);
 
     assertThat(refused)
-        .allSatisfy(
-            request ->
-                assertThat(refusal(admin(request))).as(request).isEqualTo(LOSS_NOT_ACCEPTED));
+        .allSatisfy(request ->
+            assertThat(refusal(admin(request))).as(request).isEqualTo(LOSS_NOT_ACCEPTED));
     assertThat(refusal(admin(FIND + named("master")))).isNull();
     assertThat(refusal(admin("AcceptLoss"))).isNull();
     assertThat(refused)

@@ -126,11 +126,10 @@ class PastTest {
     HistoryReader past = new HistoryReader(history.replica.store);
 
     assertThat(history.after).hasSizeGreaterThan(200);
-    history.after.forEach(
-        (sequence, view) -> {
-          HistoryCutoff cutoff = cut(past, new PointInTime.AtSequence(sequence));
-          assertSame("sequence " + sequence, past, cutoff, new StateReader(view));
-        });
+    history.after.forEach((sequence, view) -> {
+      HistoryCutoff cutoff = cut(past, new PointInTime.AtSequence(sequence));
+      assertSame("sequence " + sequence, past, cutoff, new StateReader(view));
+    });
   }
 
   @Sweep
@@ -139,16 +138,15 @@ class PastTest {
     HistoryReader past = new HistoryReader(history.replica.store);
     Instant end = new StateReader(history.replica.store).cluster().logTime();
 
-    history.at.forEach(
-        (time, view) -> {
-          for (Instant asked : List.of(time, time.plusMillis(1))) {
-            KeyValueStore.View last = history.at.floorEntry(asked).getValue();
-            if (!asked.isAfter(end)) {
-              HistoryCutoff cutoff = cut(past, new PointInTime.AtTime(asked));
-              assertSame("time " + asked, past, cutoff, new StateReader(last));
-            }
-          }
-        });
+    history.at.forEach((time, view) -> {
+      for (Instant asked : List.of(time, time.plusMillis(1))) {
+        KeyValueStore.View last = history.at.floorEntry(asked).getValue();
+        if (!asked.isAfter(end)) {
+          HistoryCutoff cutoff = cut(past, new PointInTime.AtTime(asked));
+          assertSame("time " + asked, past, cutoff, new StateReader(last));
+        }
+      }
+    });
     assertThat(past.find(new PointInTime.AtTime(end.plusMillis(1))).complaint())
         .contains("in the future");
     assertThat(past.find(new PointInTime.AtSequence(history.after.lastKey() + 1)).complaint())

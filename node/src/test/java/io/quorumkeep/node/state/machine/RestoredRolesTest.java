@@ -75,14 +75,13 @@ class RestoredRolesTest extends RestoreFixture {
   @Test
   void givenDenyForAGroup_whenRestored_thenItStillRefusesMembers() {
     afterBackup(
-        replace(
-            grant ->
-                grant
-                    .clearReplace()
-                    .setGrantId("no")
-                    .setPrincipal("group:corp/interns")
-                    .setEffect(Effect.EFFECT_DENY)
-                    .addPermissions(PERMISSION_RETRIEVE_KEY)));
+        replace(grant ->
+            grant
+                .clearReplace()
+                .setGrantId("no")
+                .setPrincipal("group:corp/interns")
+                .setEffect(Effect.EFFECT_DENY)
+                .addPermissions(PERMISSION_RETRIEVE_KEY)));
     Command use = requests.use(Requests.APP, Requests.KEY, 0);
     Login intern =
         Login.ofIssuer("corp", Instant.MAX).with(Account.of("corp", "", List.of("interns")));

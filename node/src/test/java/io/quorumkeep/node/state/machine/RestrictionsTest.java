@@ -53,13 +53,12 @@ class RestrictionsTest extends RestoreFixture {
   static List<Object[]> cases() throws IOException {
     List<Object[]> cases = new ArrayList<>();
     TextRequests.cases(CASES)
-        .forEach(
-            (name, lines) -> {
-              Interruption last =
-                  lines.contains("backup") ? Interruption.SECOND_RESTORE : Interruption.RESTART;
-              EnumSet.range(Interruption.NONE, last)
-                  .forEach(each -> cases.add(new Object[] {name, each, lines}));
-            });
+        .forEach((name, lines) -> {
+          Interruption last =
+              lines.contains("backup") ? Interruption.SECOND_RESTORE : Interruption.RESTART;
+          EnumSet.range(Interruption.NONE, last)
+              .forEach(each -> cases.add(new Object[] {name, each, lines}));
+        });
     return cases;
   }
 
@@ -98,9 +97,8 @@ class RestrictionsTest extends RestoreFixture {
     List<String> lost =
         TextRequests.cases(CASES).values().stream()
             .filter(lines -> lines.contains("backup"))
-            .flatMap(
-                lines ->
-                    lines.subList(lines.indexOf("backup") + 1, lines.indexOf("check")).stream())
+            .flatMap(lines ->
+                lines.subList(lines.indexOf("backup") + 1, lines.indexOf("check")).stream())
             .map(line -> line.split(" ", 3)[1])
             .toList();
 

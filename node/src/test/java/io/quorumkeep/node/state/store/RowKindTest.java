@@ -49,9 +49,8 @@ class RowKindTest {
   @Test
   void givenKinds_whenLookedUpByTableAndPrefix_thenNoTwoShareTheirRows() {
     assertThat(RowKind.values())
-        .allSatisfy(
-            kind ->
-                assertThat(RowKind.of(kind.table(), new byte[] {kind.prefix()})).isEqualTo(kind));
+        .allSatisfy(kind ->
+            assertThat(RowKind.of(kind.table(), new byte[] {kind.prefix()})).isEqualTo(kind));
   }
 
   @Test

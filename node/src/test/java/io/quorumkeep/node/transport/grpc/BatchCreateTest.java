@@ -67,11 +67,10 @@ class BatchCreateTest {
         create(List.of(pair, request("card"), request("card"), request("a b"), badId));
 
     assertThat(results)
-        .extracting(
-            result ->
-                result.hasCreated()
-                    ? result.getCreated().getKey().getName()
-                    : refusal(result.getError()).reason())
+        .extracting(result ->
+            result.hasCreated()
+                ? result.getCreated().getKey().getName()
+                : refusal(result.getError()).reason())
         .containsExactly(
             "namespaces/pay/keys/pair",
             "namespaces/pay/keys/card",

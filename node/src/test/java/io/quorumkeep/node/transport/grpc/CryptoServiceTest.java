@@ -137,10 +137,9 @@ class CryptoServiceTest {
       assertThat(encrypted.getName()).isEqualTo(key + "/versions/1");
       assertThat(decrypted.getPlaintext()).isEqualTo(TEXT);
       assertThat(
-              refusal(
-                      () ->
-                          RetrievalServiceGrpc.newBlockingStub(api.admin())
-                              .retrieveKey(RetrieveKeyRequest.newBuilder().setName(key).build()))
+              refusal(() ->
+                      RetrievalServiceGrpc.newBlockingStub(api.admin())
+                          .retrieveKey(RetrieveKeyRequest.newBuilder().setName(key).build()))
                   .reason())
           .isEqualTo("KEY_NOT_EXPORTABLE");
     }
@@ -188,17 +187,16 @@ class CryptoServiceTest {
             "");
 
     for (String name : List.of("", key)) {
-      mistakes.forEach(
-          (given, input) -> {
-            DecryptRequest request = decryption(given).toBuilder().setName(name).build();
+      mistakes.forEach((given, input) -> {
+        DecryptRequest request = decryption(given).toBuilder().setName(name).build();
 
-            ApiFixture.Refusal refusal = refusal(() -> crypto.decrypt(request));
+        ApiFixture.Refusal refusal = refusal(() -> crypto.decrypt(request));
 
-            assertThat(refusal.reason()).isEqualTo("INPUT_REFUSED");
-            assertThat(refusal.detail(ErrorInfo.class).getMetadataOrDefault("input", ""))
-                .isEqualTo(input);
-            assertThat(lastRecord().getReason()).isEqualTo("INPUT_REFUSED");
-          });
+        assertThat(refusal.reason()).isEqualTo("INPUT_REFUSED");
+        assertThat(refusal.detail(ErrorInfo.class).getMetadataOrDefault("input", ""))
+            .isEqualTo(input);
+        assertThat(lastRecord().getReason()).isEqualTo("INPUT_REFUSED");
+      });
     }
   }
 
@@ -437,10 +435,9 @@ class CryptoServiceTest {
   @Test
   void givenOperationOfAnItem_whenItsResultIsLookedUpByNumber_thenItHasTheSameName() {
     assertThat(ComputeItem.getDescriptor().getFields())
-        .allSatisfy(
-            field ->
-                assertThat(ComputeResult.getDescriptor().findFieldByNumber(field.getNumber()))
-                    .returns(field.getName(), result -> result.getName()));
+        .allSatisfy(field ->
+            assertThat(ComputeResult.getDescriptor().findFieldByNumber(field.getNumber()))
+                .returns(field.getName(), result -> result.getName()));
   }
 
   @Test
@@ -479,11 +476,10 @@ class CryptoServiceTest {
             .getResultsList();
 
     assertThat(results)
-        .extracting(
-            result ->
-                result.hasDecrypt()
-                    ? result.getDecrypt().getAuditSequence()
-                    : result.getEncrypt().getAuditSequence())
+        .extracting(result ->
+            result.hasDecrypt()
+                ? result.getDecrypt().getAuditSequence()
+                : result.getEncrypt().getAuditSequence())
         .containsExactly(before + 1, before + 2, before + 1, before + 2, before + 1, before + 3);
     assertThat(
             AuditServiceGrpc.newBlockingStub(api.admin())
@@ -494,12 +490,11 @@ class CryptoServiceTest {
                         .build())
                 .getRecordsList())
         .extracting(record -> record.getDetails(0).getValue(), record -> record.getRequestId())
-        .satisfies(
-            records -> {
-              assertThat(records.get(0).toList().get(0)).isEqualTo("3");
-              assertThat(records.get(1).toList().get(0)).isEqualTo("2");
-              assertThat(records.get(2).toList())
-                  .containsExactly("1", named.getEncrypt().getRequestId());
-            });
+        .satisfies(records -> {
+          assertThat(records.get(0).toList().get(0)).isEqualTo("3");
+          assertThat(records.get(1).toList().get(0)).isEqualTo("2");
+          assertThat(records.get(2).toList())
+              .containsExactly("1", named.getEncrypt().getRequestId());
+        });
   }
 }

@@ -50,9 +50,8 @@ class EveryMethodTest {
   /** Without those that a node answers alone, because they must work without a leader. */
   static Stream<String> methodsThatTheLogJudges() {
     return methods()
-        .filter(
-            name ->
-                !name.matches(".*/(Unseal|GetSealStatus|GetNodeStatus|ReadBackup|CheckLeases)"));
+        .filter(name ->
+            !name.matches(".*/(Unseal|GetSealStatus|GetNodeStatus|ReadBackup|CheckLeases)"));
   }
 
   /** Without what a caller does with its own identity and token. */

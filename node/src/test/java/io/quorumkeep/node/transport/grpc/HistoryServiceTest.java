@@ -346,13 +346,12 @@ class HistoryServiceTest {
                     .build())
             .getNextPageToken();
     ApiFixture.Refusal other =
-        refusal(
-            () ->
-                history.listRecipients(
-                    ListRecipientsRequest.newBuilder()
-                        .setName(name + "/versions/1")
-                        .setPageToken(token)
-                        .build()));
+        refusal(() ->
+            history.listRecipients(
+                ListRecipientsRequest.newBuilder()
+                    .setName(name + "/versions/1")
+                    .setPageToken(token)
+                    .build()));
     assertThat(other.reason()).isEqualTo("INVALID_PAGE_TOKEN");
     assertThat(other.status().getMessage()).contains("a different request");
   }
@@ -447,14 +446,13 @@ class HistoryServiceTest {
         .filter(record -> record.getOperation().equals("RETRIEVE_KEY_VERSION"))
         .filter(record -> record.getPrincipal().startsWith(DOMAIN + "app/"))
         .filter(record -> record.getDecision() == Decision.DECISION_DENIED)
-        .filter(
-            record ->
-                check(
-                        "admin",
-                        record.getResource() + "/versions/" + record.getVersion(),
-                        Permission.PERMISSION_UNSPECIFIED,
-                        record.getSequence())
-                    .getAllowed())
+        .filter(record ->
+            check(
+                    "admin",
+                    record.getResource() + "/versions/" + record.getVersion(),
+                    Permission.PERMISSION_UNSPECIFIED,
+                    record.getSequence())
+                .getAllowed())
         .count();
   }
 

@@ -217,10 +217,9 @@ class IdentityTest {
     ManagedChannel channel = api.connect(api.pki().odd("x", List.of(), CLIENT), TLS_13);
 
     assertThat(
-            refusal(
-                    () ->
-                        HealthGrpc.newBlockingStub(channel)
-                            .check(HealthCheckRequest.getDefaultInstance()))
+            refusal(() ->
+                    HealthGrpc.newBlockingStub(channel)
+                        .check(HealthCheckRequest.getDefaultInstance()))
                 .reason())
         .isEqualTo("INVALID_IDENTITY");
   }

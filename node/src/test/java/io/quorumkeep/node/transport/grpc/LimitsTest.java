@@ -130,12 +130,11 @@ class LimitsTest {
     // The node may close the connection for that, and the next call may still be sent on it.
     Awaitility.await()
         .ignoreException(StatusRuntimeException.class)
-        .until(
-            () ->
-                GrantServiceGrpc.newBlockingStub(api.admin())
-                        .listGrants(ListGrantsRequest.getDefaultInstance())
-                        .getGrantsCount()
-                    > 0);
+        .until(() ->
+            GrantServiceGrpc.newBlockingStub(api.admin())
+                    .listGrants(ListGrantsRequest.getDefaultInstance())
+                    .getGrantsCount()
+                > 0);
   }
 
   @Test
@@ -146,9 +145,8 @@ class LimitsTest {
             .build();
 
     ApiFixture.Refusal refusal =
-        refusal(
-            () ->
-                ClientCalls.blockingUnaryCall(api.admin(), other, CallOptions.DEFAULT, ofSize(1)));
+        refusal(() ->
+            ClientCalls.blockingUnaryCall(api.admin(), other, CallOptions.DEFAULT, ofSize(1)));
 
     assertThat(refusal.reason()).isEqualTo("UNIMPLEMENTED");
     assertThat(OBSERVED).containsKey("unknown UNIMPLEMENTED").doesNotContainKey("ExportKey");

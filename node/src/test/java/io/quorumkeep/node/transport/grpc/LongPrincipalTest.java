@@ -86,10 +86,9 @@ class LongPrincipalTest {
                           .setFromSequence(api.node().auditSequence() - 1)
                           .build())
                   .getRecordsList())
-          .anyMatch(
-              record ->
-                  record.getPrincipal().equals(spiffeId(2_048))
-                      && record.getOperation().equals("RETRIEVE_KEY"));
+          .anyMatch(record ->
+              record.getPrincipal().equals(spiffeId(2_048))
+                  && record.getOperation().equals("RETRIEVE_KEY"));
     }
   }
 

@@ -94,17 +94,16 @@ class MaterialOnLoanTest {
     @Override
     public void retrieveKey(
         RetrieveKeyRequest request, StreamObserver<RetrieveKeyResponse> observer) {
-      responder.execute(
-          () -> {
-            byte[] material = new byte[MATERIAL_BYTES];
-            Arrays.fill(material, FILL);
-            observer.onNext(
-                RetrieveKeyResponse.newBuilder()
-                    .setMaterial(UnsafeByteOperations.unsafeWrap(material))
-                    .build());
-            Arrays.fill(material, (byte) 0);
-            observer.onCompleted();
-          });
+      responder.execute(() -> {
+        byte[] material = new byte[MATERIAL_BYTES];
+        Arrays.fill(material, FILL);
+        observer.onNext(
+            RetrieveKeyResponse.newBuilder()
+                .setMaterial(UnsafeByteOperations.unsafeWrap(material))
+                .build());
+        Arrays.fill(material, (byte) 0);
+        observer.onCompleted();
+      });
     }
   }
 }

@@ -140,10 +140,9 @@ class PagingTest {
     }
     assertThat(refusal(() -> list("pages-", 10, token)).reason()).isEqualTo("INVALID_PAGE_TOKEN");
     assertThat(
-            refusal(
-                    () ->
-                        GrantServiceGrpc.newBlockingStub(api.admin())
-                            .listGrants(ListGrantsRequest.newBuilder().setPageToken(token).build()))
+            refusal(() ->
+                    GrantServiceGrpc.newBlockingStub(api.admin())
+                        .listGrants(ListGrantsRequest.newBuilder().setPageToken(token).build()))
                 .reason())
         .isEqualTo("INVALID_PAGE_TOKEN");
   }

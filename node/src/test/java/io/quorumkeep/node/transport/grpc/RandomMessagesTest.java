@@ -59,13 +59,12 @@ class RandomMessagesTest {
         seen.merge(code, 1, Integer::sum);
       }
       assertThat(
-              refusal(
-                      () ->
-                          KeyServiceGrpc.newBlockingStub(api.admin())
-                              .getKey(
-                                  GetKeyRequest.newBuilder()
-                                      .setName("namespaces/none/keys/none")
-                                      .build()))
+              refusal(() ->
+                      KeyServiceGrpc.newBlockingStub(api.admin())
+                          .getKey(
+                              GetKeyRequest.newBuilder()
+                                  .setName("namespaces/none/keys/none")
+                                  .build()))
                   .reason())
           .isEqualTo("KEY_NOT_FOUND");
     }

@@ -106,13 +106,12 @@ class RetrievalTest {
     assertThat(keys.rotateKey(rotate)).isEqualTo(first);
     assertThat(first.getKey().getCurrentVersion()).isEqualTo(2);
     assertThat(
-            refusal(
-                    () ->
-                        keys.suspendKey(
-                            SuspendKeyRequest.newBuilder()
-                                .setName(NAME)
-                                .setRequestId(rotate.getRequestId())
-                                .build()))
+            refusal(() ->
+                    keys.suspendKey(
+                        SuspendKeyRequest.newBuilder()
+                            .setName(NAME)
+                            .setRequestId(rotate.getRequestId())
+                            .build()))
                 .reason())
         .isEqualTo("REQUEST_ID_REUSED");
   }
@@ -161,9 +160,8 @@ class RetrievalTest {
     }
 
     assertThat(
-            refusal(
-                    () ->
-                        retrieval.batchRetrieveKeys(BatchRetrieveKeysRequest.getDefaultInstance()))
+            refusal(() ->
+                    retrieval.batchRetrieveKeys(BatchRetrieveKeysRequest.getDefaultInstance()))
                 .reason())
         .isEqualTo("INVALID_ARGUMENT");
     assertThat(retrieval.batchRetrieveKeys(most.build()).getResultsList())
@@ -267,11 +265,10 @@ class RetrievalTest {
     api.node().holdLog();
     Status.Code code =
         Status.fromThrowable(
-                org.assertj.core.api.Assertions.catchThrowable(
-                    () ->
-                        retrieval
-                            .withDeadlineAfter(300, TimeUnit.MILLISECONDS)
-                            .retrieveKey(request(NAME, ""))))
+                org.assertj.core.api.Assertions.catchThrowable(() ->
+                    retrieval
+                        .withDeadlineAfter(300, TimeUnit.MILLISECONDS)
+                        .retrieveKey(request(NAME, ""))))
             .getCode();
 
     api.node().releaseLog();

@@ -90,13 +90,12 @@ class StreamTest {
     assertThat(answers.tags().cardinality()).isEqualTo(MANY);
     assertThat(answers.all()).hasSize(MANY);
     assertThat(answers.all())
-        .allMatch(
-            answer ->
-                answer
-                    .getResult()
-                    .getKey()
-                    .getMaterial()
-                    .equals(answers.all().get(0).getResult().getKey().getMaterial()));
+        .allMatch(answer ->
+            answer
+                .getResult()
+                .getKey()
+                .getMaterial()
+                .equals(answers.all().get(0).getResult().getKey().getMaterial()));
   }
 
   @Test
@@ -130,11 +129,10 @@ class StreamTest {
 
     Awaitility.await()
         .during(Duration.ofMillis(500))
-        .until(
-            () -> {
-              long read = api.node().auditSequence() - before;
-              return read >= RetrievalStreamCall.CHUNK && read < MANY;
-            });
+        .until(() -> {
+          long read = api.node().auditSequence() - before;
+          return read >= RetrievalStreamCall.CHUNK && read < MANY;
+        });
     answers.requests().request(2 * MANY);
     answers.awaitEnd();
     assertThat(answers.tags().cardinality()).isEqualTo(MANY);

@@ -92,11 +92,10 @@ final class KmipFixture implements AutoCloseable {
   void timeOutUntil(CompletableFuture<?> something) {
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              time.spend(TIMEOUT);
-              return something.isDone();
-            });
+        .until(() -> {
+          time.spend(TIMEOUT);
+          return something.isDone();
+        });
   }
 
   AdjustableTime time() {

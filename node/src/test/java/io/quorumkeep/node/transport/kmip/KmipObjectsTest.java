@@ -44,12 +44,11 @@ class KmipObjectsTest extends KmipTestBase {
 
     assertThat(fixture.recordsAfter(before))
         .singleElement()
-        .satisfies(
-            record -> {
-              assertThat(record.getOperation()).startsWith("RETRIEVE_KEY");
-              assertThat(record.getPrincipal()).endsWith("/kmip/db/host");
-              assertThat(record.getDetailsList()).anyMatch(each -> each.getValue().equals("kmip"));
-            });
+        .satisfies(record -> {
+          assertThat(record.getOperation()).startsWith("RETRIEVE_KEY");
+          assertThat(record.getPrincipal()).endsWith("/kmip/db/host");
+          assertThat(record.getDetailsList()).anyMatch(each -> each.getValue().equals("kmip"));
+        });
   }
 
   @Test

@@ -76,9 +76,8 @@ class KmipPropertiesTest {
   void givenSamples_whenAnsweredUnchanged_thenOnlyTheTwoForgeriesFail() {
     try (KmipFuzzer fuzzer = new KmipFuzzer()) {
       assertThat(KmipFuzzer.SAMPLES)
-          .map(
-              sample ->
-                  KmipTestClient.messagesIn(Objects.requireNonNull(fuzzer.check(sample.encode()))))
+          .map(sample ->
+              KmipTestClient.messagesIn(Objects.requireNonNull(fuzzer.check(sample.encode()))))
           .filteredOn(errors -> !errors.isEmpty())
           .hasSize(2);
     }

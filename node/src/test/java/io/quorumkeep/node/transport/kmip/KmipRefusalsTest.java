@@ -49,15 +49,12 @@ class KmipRefusalsTest extends KmipTestBase {
 
     assertThat(rejectedAfter(before))
         .singleElement()
-        .satisfies(
-            record -> {
-              assertThat(record.getOperation()).isEqualTo("PROTOCOL_CALL");
-              assertThat(record.getReason()).isEqualTo(reason);
-              assertThat(record.getResource())
-                  .startsWith("namespaces/db/keys/")
-                  .doesNotEndWith("*");
-              assertThat(detail(record, "error").replace("_", "")).isEqualToIgnoringCase(error);
-            });
+        .satisfies(record -> {
+          assertThat(record.getOperation()).isEqualTo("PROTOCOL_CALL");
+          assertThat(record.getReason()).isEqualTo(reason);
+          assertThat(record.getResource()).startsWith("namespaces/db/keys/").doesNotEndWith("*");
+          assertThat(detail(record, "error").replace("_", "")).isEqualToIgnoringCase(error);
+        });
   }
 
   @Test

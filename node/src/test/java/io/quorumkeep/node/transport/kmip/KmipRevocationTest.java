@@ -39,9 +39,9 @@ class KmipRevocationTest {
 
       client.play(
           """
-        > Get ID=$key
-        < Get fails AuthenticationNotSuccessful LOGIN_ENDED
-        """);
+          > Get ID=$key
+          < Get fails AuthenticationNotSuccessful LOGIN_ENDED
+          """);
       KmipFixture.createAes(other, "");
     }
   }

@@ -172,13 +172,12 @@ class KmipServerTest extends KmipTestBase {
     await()
         .atMost(Duration.ofSeconds(50))
         .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              fixture.connect("loud").write(header);
-              try (KmipTestClient probe = fixture.connect("loud")) {
-                return KmipTestClient.messagesIn(probe.send(large)).startsWith("OVERLOADED");
-              }
-            });
+        .until(() -> {
+          fixture.connect("loud").write(header);
+          try (KmipTestClient probe = fixture.connect("loud")) {
+            return KmipTestClient.messagesIn(probe.send(large)).startsWith("OVERLOADED");
+          }
+        });
 
     client.play(RANDOM);
   }

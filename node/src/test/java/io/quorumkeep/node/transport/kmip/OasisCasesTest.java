@@ -32,32 +32,32 @@ class OasisCasesTest extends KmipTestBase {
       String.format(
           Locale.ROOT,
           """
-      <KMIP>
-        <RequestMessage>
-          <RequestHeader>%1$s<BatchCount type="Integer" value="1"/></RequestHeader>
-          <BatchItem>
-            <Operation type="Enumeration" value="RNGRetrieve"/>
-            <RequestPayload><DataLength type="Integer" value="4"/></RequestPayload>
-          </BatchItem>
-        </RequestMessage>
-        <ResponseMessage>
-          <ResponseHeader>
-            %1$s<TimeStamp type="DateTime" value="$NOW"/><BatchCount type="Integer" value="1"/>
-          </ResponseHeader>
-          <BatchItem>
-            <Operation type="Enumeration" value="RNGRetrieve"/>
-            <ResultStatus type="Enumeration" value="Success"/>
-            <ResponsePayload><Data type="ByteString" value="00112233"/></ResponsePayload>
-          </BatchItem>
-        </ResponseMessage>
-      </KMIP>
-      """,
+          <KMIP>
+            <RequestMessage>
+              <RequestHeader>%1$s<BatchCount type="Integer" value="1"/></RequestHeader>
+              <BatchItem>
+                <Operation type="Enumeration" value="RNGRetrieve"/>
+                <RequestPayload><DataLength type="Integer" value="4"/></RequestPayload>
+              </BatchItem>
+            </RequestMessage>
+            <ResponseMessage>
+              <ResponseHeader>
+                %1$s<TimeStamp type="DateTime" value="$NOW"/><BatchCount type="Integer" value="1"/>
+              </ResponseHeader>
+              <BatchItem>
+                <Operation type="Enumeration" value="RNGRetrieve"/>
+                <ResultStatus type="Enumeration" value="Success"/>
+                <ResponsePayload><Data type="ByteString" value="00112233"/></ResponsePayload>
+              </BatchItem>
+            </ResponseMessage>
+          </KMIP>
+          """,
           """
-              <ProtocolVersion>
-                <ProtocolVersionMajor type="Integer" value="1"/>
-                <ProtocolVersionMinor type="Integer" value="4"/>
-              </ProtocolVersion>
-              """);
+          <ProtocolVersion>
+            <ProtocolVersionMajor type="Integer" value="1"/>
+            <ProtocolVersionMinor type="Integer" value="4"/>
+          </ProtocolVersion>
+          """);
 
   @ParameterizedTest
   @CsvSource({
@@ -89,21 +89,19 @@ class OasisCasesTest extends KmipTestBase {
     Map<String, KmipTestClient> clients = new HashMap<>();
     Map<String, Set<String>> sent = new HashMap<>();
     return files.stream()
-        .map(
-            file -> {
-              String name = file.getFileName().toString().replace(".xml", "");
-              String namespace =
-                  name.replaceAll("^(SASED|TL)-M-[0-9]+", "$1").toLowerCase(Locale.ROOT);
-              return DynamicTest.dynamicTest(
-                  name,
-                  () ->
-                      check(
-                          name,
-                          new OasisCase(Files.readString(file))
-                              .play(
-                                  clients.computeIfAbsent(namespace, this::enroll),
-                                  sent.computeIfAbsent(namespace, unused -> new HashSet<>()))));
-            });
+        .map(file -> {
+          String name = file.getFileName().toString().replace(".xml", "");
+          String namespace = name.replaceAll("^(SASED|TL)-M-[0-9]+", "$1").toLowerCase(Locale.ROOT);
+          return DynamicTest.dynamicTest(
+              name,
+              () ->
+                  check(
+                      name,
+                      new OasisCase(Files.readString(file))
+                          .play(
+                              clients.computeIfAbsent(namespace, this::enroll),
+                              sent.computeIfAbsent(namespace, unused -> new HashSet<>()))));
+        });
   }
 
   private KmipTestClient enroll(String namespace) {

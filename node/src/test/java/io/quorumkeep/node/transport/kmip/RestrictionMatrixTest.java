@@ -197,14 +197,11 @@ class RestrictionMatrixTest {
           String caller =
               "spiffe://quorumkeep.test/"
                   + (key.way().api().equals("kmip") ? "kmip/pay/host" : "admin");
-          restriction.requests.forEach(
-              request ->
-                  ask(
-                      apis,
-                      request
-                          .replace("$PERMISSIONS", permissions(usual))
-                          .replace("$CALLER", caller),
-                      key.id()));
+          restriction.requests.forEach(request ->
+              ask(
+                  apis,
+                  request.replace("$PERMISSIONS", permissions(usual)).replace("$CALLER", caller),
+                  key.id()));
           check(apis, key, restriction, softly);
         }
       }

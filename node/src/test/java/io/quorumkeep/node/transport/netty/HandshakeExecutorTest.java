@@ -109,11 +109,10 @@ class HandshakeExecutorTest {
     CompletableFuture<Boolean> began = new CompletableFuture<>();
     executor
         .of(new Connection(1))
-        .execute(
-            () -> {
-              began.complete(true);
-              gate.join();
-            });
+        .execute(() -> {
+          began.complete(true);
+          gate.join();
+        });
     began.join();
   }
 

@@ -44,14 +44,12 @@ record GcsBucket(Storage storage, String name) implements Bucket {
     Listing kept = list(request(prefix).setVersions(true), found -> true);
     Listing deleted = list(request(prefix).setSoftDeleted(true), GcsBucket::isSoftDeleted);
     kept.versions()
-        .removeIf(
-            one ->
-                one.kind() == Kind.SOFT_DELETED
-                    && deleted.versions().stream()
-                        .anyMatch(
-                            other ->
-                                one.key().equals(other.key())
-                                    && java.util.Objects.equals(one.id(), other.id())));
+        .removeIf(one ->
+            one.kind() == Kind.SOFT_DELETED
+                && deleted.versions().stream()
+                    .anyMatch(other ->
+                        one.key().equals(other.key())
+                            && java.util.Objects.equals(one.id(), other.id())));
     kept.versions().addAll(deleted.versions());
     kept.folders().addAll(deleted.folders());
     return kept;

@@ -76,11 +76,10 @@ final class S3Connection {
   static S3ClientBuilder builder() {
     return S3Client.builder()
         .crossRegionAccessEnabled(true)
-        .overrideConfiguration(
-            common ->
-                common
-                    .apiCallAttemptTimeout(TIMEOUT)
-                    .retryStrategy(retries -> retries.retryOnException(S3Connection::isConflict)))
+        .overrideConfiguration(common ->
+            common
+                .apiCallAttemptTimeout(TIMEOUT)
+                .retryStrategy(retries -> retries.retryOnException(S3Connection::isConflict)))
         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED);
   }

@@ -62,13 +62,12 @@ final class S3Upload extends Upload {
       S3Object.call(
           object.toString(),
           () ->
-              client.completeMultipartUpload(
-                  complete ->
-                      complete
-                          .bucket(object.bucket())
-                          .key(object.key())
-                          .uploadId(upload)
-                          .multipartUpload(parts -> parts.parts(written))));
+              client.completeMultipartUpload(complete ->
+                  complete
+                      .bucket(object.bucket())
+                      .key(object.key())
+                      .uploadId(upload)
+                      .multipartUpload(parts -> parts.parts(written))));
     } catch (IOException e) {
       // If the response was lost, the library asks again. Some servers know nothing of it by then.
       if (!isThere(e)) {
@@ -135,13 +134,12 @@ final class S3Upload extends Upload {
               object.toString(),
               () ->
                   client
-                      .createMultipartUpload(
-                          create ->
-                              create
-                                  .bucket(object.bucket())
-                                  .key(object.key())
-                                  .contentType(TYPE)
-                                  .metadata(Map.of(MARK, mark)))
+                      .createMultipartUpload(create ->
+                          create
+                              .bucket(object.bucket())
+                              .key(object.key())
+                              .contentType(TYPE)
+                              .metadata(Map.of(MARK, mark)))
                       .uploadId());
     }
     return Objects.requireNonNull(upload);

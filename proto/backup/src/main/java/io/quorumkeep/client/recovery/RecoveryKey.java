@@ -92,10 +92,9 @@ public final class RecoveryKey {
       }
       return decrypt(
           content,
-          passphrase.orElseThrow(
-              () ->
-                  new RecoveryException(
-                      "the key in " + file + " is encrypted; a passphrase is needed")));
+          passphrase.orElseThrow(() ->
+              new RecoveryException(
+                  "the key in " + file + " is encrypted; a passphrase is needed")));
     } finally {
       Arrays.fill(content, (byte) 0);
       Arrays.fill(encoded, (byte) 0);

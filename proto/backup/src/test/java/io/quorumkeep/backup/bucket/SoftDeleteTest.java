@@ -148,17 +148,16 @@ class SoftDeleteTest {
   private String items(Set<String> versions, String deletion) {
     String time = "'2030-01-01T00:00:00Z'";
     return versions.stream()
-        .map(
-            id ->
-                String.format(
-                    Locale.ROOT,
-                    "{'name': 'keys', 'generation': '%s', 'size': '1',"
-                        + " 'hardDeleteTime': '2999-01-01T00:00:00Z',"
-                        + " 'timeCreated': %s, '%s': %s}",
-                    id,
-                    time,
-                    deletion,
-                    time))
+        .map(id ->
+            String.format(
+                Locale.ROOT,
+                "{'name': 'keys', 'generation': '%s', 'size': '1',"
+                    + " 'hardDeleteTime': '2999-01-01T00:00:00Z',"
+                    + " 'timeCreated': %s, '%s': %s}",
+                id,
+                time,
+                deletion,
+                time))
         .collect(Collectors.joining(",", "{'items': [", "]}"));
   }
 
@@ -184,18 +183,17 @@ class SoftDeleteTest {
 
   private String blobs(Set<String> versions, boolean deleted) {
     return versions.stream()
-        .map(
-            id ->
-                String.format(
-                    Locale.ROOT,
-                    """
-        <Blob><Name>keys</Name><Deleted>%s</Deleted><VersionId>%s</VersionId>
-        <IsCurrentVersion>%s</IsCurrentVersion><Properties><Content-Length>1</Content-Length>
-        <Last-Modified>Tue, 01 Jan 2030 00:00:00 GMT</Last-Modified></Properties></Blob>
-        """,
-                    deleted,
-                    id,
-                    id.equals(current)))
+        .map(id ->
+            String.format(
+                Locale.ROOT,
+                """
+                <Blob><Name>keys</Name><Deleted>%s</Deleted><VersionId>%s</VersionId>
+                <IsCurrentVersion>%s</IsCurrentVersion><Properties><Content-Length>1</Content-Length>
+                <Last-Modified>Tue, 01 Jan 2030 00:00:00 GMT</Last-Modified></Properties></Blob>
+                """,
+                deleted,
+                id,
+                id.equals(current)))
         .collect(Collectors.joining());
   }
 

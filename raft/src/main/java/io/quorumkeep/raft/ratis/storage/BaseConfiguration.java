@@ -64,9 +64,8 @@ public record BaseConfiguration(LogPosition snapshot, LogEntryProto entry, boole
         entry.hasConfigurationEntry()
             && entry.getIndex() <= snapshot.index()
             && leaderTerms.stream()
-                .anyMatch(
-                    span ->
-                        span.term() == chunk.getLeaderTerm() && span.first() <= entry.getIndex());
+                .anyMatch(span ->
+                    span.term() == chunk.getLeaderTerm() && span.first() <= entry.getIndex());
     return fits
         ? of(snapshot, entry.toBuilder().setTerm(snapshot.term()).build())
         : guess(snapshot, entry);

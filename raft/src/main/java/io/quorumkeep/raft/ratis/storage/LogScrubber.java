@@ -34,17 +34,16 @@ public record LogScrubber(Path current, LongSupplier durable, LongSupplier snaps
 
   /** Checks the file that holds an entry, if there is one, and returns the bytes read. */
   private long verifyFileOf(long index) {
-    return confirmed(
-        () -> {
-          long end = durable.getAsLong();
-          // After a snapshot from the leader, the open file may end before it.
-          boolean reachesEnd = end > snapshot.getAsLong();
-          return list().stream()
-              .filter(each -> each.first() <= index && index <= Math.min(each.last(), end))
-              .filter(each -> reachesEnd || !each.isOpen())
-              .mapToLong(each -> each.verify(end))
-              .sum();
-        });
+    return confirmed(() -> {
+      long end = durable.getAsLong();
+      // After a snapshot from the leader, the open file may end before it.
+      boolean reachesEnd = end > snapshot.getAsLong();
+      return list().stream()
+          .filter(each -> each.first() <= index && index <= Math.min(each.last(), end))
+          .filter(each -> reachesEnd || !each.isOpen())
+          .mapToLong(each -> each.verify(end))
+          .sum();
+    });
   }
 
   private List<Segment> listWithoutGap() {

@@ -69,9 +69,8 @@ public final class EagerCommitRpc implements RpcType {
       PeerHandshakes handshakes = new PeerHandshakes(context, deps.credentials().handshakes());
       return GrpcServicesImpl.newBuilder()
           .setServer(server)
-          .setCustomizer(
-              (builder, types) ->
-                  customizer.customize(builder.protocolNegotiator(handshakes), types))
+          .setCustomizer((builder, types) ->
+              customizer.customize(builder.protocolNegotiator(handshakes), types))
           .setAdminSslContext(context)
           .setClientSslContext(context)
           .setServerSslContextForServer(context)

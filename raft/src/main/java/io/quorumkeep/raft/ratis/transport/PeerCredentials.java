@@ -64,14 +64,13 @@ public final class PeerCredentials implements AutoCloseable {
    *     block
    */
   public void start(Runnable reconnect) {
-    renewal.start(
-        identity -> {
-          boolean reissued = !identity.chain().equals(current().chain());
-          renew(identity);
-          if (reissued) {
-            reconnect.run();
-          }
-        });
+    renewal.start(identity -> {
+      boolean reissued = !identity.chain().equals(current().chain());
+      renew(identity);
+      if (reissued) {
+        reconnect.run();
+      }
+    });
   }
 
   /** For connections that others make. */

@@ -70,12 +70,11 @@ final class PeerHandshakes implements ProtocolNegotiator {
       var unused =
           handler
               .handshakeFuture()
-              .addListener(
-                  handshake -> {
-                    if (handshake.isSuccess()) {
-                      counts.add(chosen);
-                    }
-                  });
+              .addListener(handshake -> {
+                if (handshake.isSuccess()) {
+                  counts.add(chosen);
+                }
+              });
     }
   }
 }

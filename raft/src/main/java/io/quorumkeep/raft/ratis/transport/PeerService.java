@@ -48,12 +48,11 @@ public final class PeerService {
   static ServerServiceDefinition definition(
       Map<String, PeerChannel.Handler> handlers, PeerStreamServer streams) {
     ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(NAME);
-    handlers.forEach(
-        (name, handler) ->
-            service.addMethod(
-                method(name),
-                ServerCalls.asyncUnaryCall(
-                    (request, observer) -> answer(name, handler, request, observer))));
+    handlers.forEach((name, handler) ->
+        service.addMethod(
+            method(name),
+            ServerCalls.asyncUnaryCall(
+                (request, observer) -> answer(name, handler, request, observer))));
     service.addMethod(
         PeerStreamServer.METHOD,
         ServerCalls.asyncBidiStreamingCall(responses -> streams.open(handlers, responses)));
@@ -122,15 +121,14 @@ public final class PeerService {
       answer = CompletableFuture.failedFuture(e);
     }
     CompletableFuture<ByteString> unused =
-        answer.whenComplete(
-            (response, failure) -> {
-              if (response != null && response.size() <= MAX_MESSAGE_BYTES) {
-                respond.accept(response);
-              } else {
-                LOG.warn("peer method {} failed", name, failure);
-                fail.run();
-              }
-            });
+        answer.whenComplete((response, failure) -> {
+          if (response != null && response.size() <= MAX_MESSAGE_BYTES) {
+            respond.accept(response);
+          } else {
+            LOG.warn("peer method {} failed", name, failure);
+            fail.run();
+          }
+        });
   }
 
   /** Bytes as they are. */

@@ -33,17 +33,16 @@ public final class StalledFollowers {
   public List<RaftPeerId> poll(Map<RaftPeerId, Long> behind, long nowNanos) {
     waits.keySet().retainAll(behind.keySet());
     List<RaftPeerId> stalled = new ArrayList<>();
-    behind.forEach(
-        (follower, matchIndex) -> {
-          Wait wait = waits.get(follower);
-          if (wait == null || wait.matchIndex() != matchIndex) {
-            waits.put(follower, new Wait(matchIndex, nowNanos, 0));
-          } else if (nowNanos - wait.sinceNanos() > (timeoutNanos << wait.doublings())) {
-            int doublings = Math.min(wait.doublings() + 1, MAX_DOUBLINGS);
-            waits.put(follower, new Wait(matchIndex, nowNanos, doublings));
-            stalled.add(follower);
-          }
-        });
+    behind.forEach((follower, matchIndex) -> {
+      Wait wait = waits.get(follower);
+      if (wait == null || wait.matchIndex() != matchIndex) {
+        waits.put(follower, new Wait(matchIndex, nowNanos, 0));
+      } else if (nowNanos - wait.sinceNanos() > (timeoutNanos << wait.doublings())) {
+        int doublings = Math.min(wait.doublings() + 1, MAX_DOUBLINGS);
+        waits.put(follower, new Wait(matchIndex, nowNanos, doublings));
+        stalled.add(follower);
+      }
+    });
     return stalled;
   }
 }

@@ -36,13 +36,12 @@ public final class SuccessorPreconnect {
   public static CompletableFuture<Void> request(PeerChannel channel, PeerId successor) {
     return channel
         .call(successor, METHOD, ByteString.EMPTY, TIMEOUT)
-        .handle(
-            (done, failure) -> {
-              if (failure != null) {
-                LOG.debug("{} did not connect to the members in advance", successor, failure);
-              }
-              return null;
-            });
+        .handle((done, failure) -> {
+          if (failure != null) {
+            LOG.debug("{} did not connect to the members in advance", successor, failure);
+          }
+          return null;
+        });
   }
 
   /** On the successor. Completes when each connection is up or has failed. */

@@ -158,12 +158,11 @@ class PeerServerCustomizerTest {
     for (String method : List.of("fails", "throws")) {
       assertThatThrownBy(() -> call("n1", N2, method, "").join())
           .hasCauseInstanceOf(PeerCallException.class)
-          .satisfies(
-              failure -> {
-                for (Throwable t = failure; t != null; t = t.getCause()) {
-                  assertThat(t.toString()).doesNotContain("secret");
-                }
-              });
+          .satisfies(failure -> {
+            for (Throwable t = failure; t != null; t = t.getCause()) {
+              assertThat(t.toString()).doesNotContain("secret");
+            }
+          });
       assertFails(call("n1", N2, method, ""), Outcome.UNKNOWN);
     }
   }
@@ -184,11 +183,10 @@ class PeerServerCustomizerTest {
     cluster.start("n3");
     try {
       Awaitility.await()
-          .until(
-              () ->
-                  call("n1", n3, "echo", "again")
-                      .handle((answer, failure) -> "n1 said again".equals(answer))
-                      .join());
+          .until(() ->
+              call("n1", n3, "echo", "again")
+                  .handle((answer, failure) -> "n1 said again".equals(answer))
+                  .join());
     } finally {
       cluster.stop("n3");
     }
@@ -208,13 +206,12 @@ class PeerServerCustomizerTest {
 
       Awaitility.await()
           .pollInterval(Duration.ofMillis(10))
-          .until(
-              () -> {
-                var unused = call("n1", down.id(), "echo", "");
-                try (SocketChannel accepted = node.accept()) {
-                  return accepted != null && attempts.incrementAndGet() == 20;
-                }
-              });
+          .until(() -> {
+            var unused = call("n1", down.id(), "echo", "");
+            try (SocketChannel accepted = node.accept()) {
+              return accepted != null && attempts.incrementAndGet() == 20;
+            }
+          });
     } finally {
       cluster.node("n1").introduce(List.of());
     }

@@ -151,10 +151,9 @@ class LeadershipDefectsTest {
   /** A sender handles the reply to one request before it sends the next. */
   private void exchangeHeartbeats(String peer) {
     int before = n1.peers.appendsTo(peer).size();
-    n1.replicateUntil(
-        () -> {
-          n1.peers.appenderOf(peer).triggerHeartbeat();
-          return n1.peers.appendsTo(peer).size() >= before + 3;
-        });
+    n1.replicateUntil(() -> {
+      n1.peers.appenderOf(peer).triggerHeartbeat();
+      return n1.peers.appendsTo(peer).size() >= before + 3;
+    });
   }
 }

@@ -194,11 +194,10 @@ final class ScriptedServer implements AutoCloseable {
   /** Wakes the appenders meanwhile, because one that missed a signal waits for its timer. */
   void replicateUntil(Callable<Boolean> condition) {
     await()
-        .until(
-            () -> {
-              peers.appenders.forEach(LogAppender::notifyLogAppender);
-              return condition.call();
-            });
+        .until(() -> {
+          peers.appenders.forEach(LogAppender::notifyLogAppender);
+          return condition.call();
+        });
   }
 
   RaftClientReply replyTo(CompletableFuture<RaftClientReply> request) {

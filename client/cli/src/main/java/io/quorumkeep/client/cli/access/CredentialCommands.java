@@ -153,20 +153,19 @@ public final class CredentialCommands {
     OutputTarget to =
         OutputTarget.ofSecret(
             invocation.terminal(), invocation.text("--out").orElse(InputFiles.STANDARD));
-    return to.take(
-        out -> {
-          Issued issued = issue.get();
-          if (invocation.output().isJson()) {
-            PrintStream text = new PrintStream(out, false, StandardCharsets.UTF_8);
-            new OutputPrinter(text, /* json= */ true, /* headers= */ false).print(issued.values());
-            if (text.checkError()) {
-              throw new IOException("the secret could not be written");
-            }
-          } else {
-            out.write(issued.lines().getBytes(StandardCharsets.UTF_8));
-          }
-          return "the secret of " + issued.credential().getName();
-        });
+    return to.take(out -> {
+      Issued issued = issue.get();
+      if (invocation.output().isJson()) {
+        PrintStream text = new PrintStream(out, false, StandardCharsets.UTF_8);
+        new OutputPrinter(text, /* json= */ true, /* headers= */ false).print(issued.values());
+        if (text.checkError()) {
+          throw new IOException("the secret could not be written");
+        }
+      } else {
+        out.write(issued.lines().getBytes(StandardCharsets.UTF_8));
+      }
+      return "the secret of " + issued.credential().getName();
+    });
   }
 
   private record Issued(Credential credential, ByteString secret) {

@@ -38,11 +38,10 @@ public final class LoginCommands {
 
   public static CliCommand logout() {
     return CliCommand.of("logout", "Deletes your stored tokens, and revokes the refresh token.")
-        .does(
-            invocation -> {
-              invocation.oidcSession().logOut();
-              return ExitCode.OK;
-            });
+        .does(invocation -> {
+          invocation.oidcSession().logOut();
+          return ExitCode.OK;
+        });
   }
 
   public static CliCommand whoami() {

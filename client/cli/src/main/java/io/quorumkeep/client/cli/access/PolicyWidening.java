@@ -18,12 +18,11 @@ final class PolicyWidening {
 
   /** The types that new keys may have. */
   static Set<KeyAlgorithm> allowedBy(NamespacePolicy policy) {
-    return types(
-        type ->
-            isStrongEnough(type, policy)
-                && (policy.getAlgorithmsCount() == 0
-                    ? !isPkcs1(type)
-                    : policy.getAlgorithmsList().contains(type)));
+    return types(type ->
+        isStrongEnough(type, policy)
+            && (policy.getAlgorithmsCount() == 0
+                ? !isPkcs1(type)
+                : policy.getAlgorithmsList().contains(type)));
   }
 
   /** A secret has no known strength, so a policy that is stricter than the default must name it. */
@@ -67,11 +66,10 @@ final class PolicyWidening {
 
   private static Set<KeyAlgorithm> types(Predicate<KeyAlgorithm> wanted) {
     Set<KeyAlgorithm> types = EnumSet.allOf(KeyAlgorithm.class);
-    types.removeIf(
-        type ->
-            type == KeyAlgorithm.KEY_ALGORITHM_UNSPECIFIED
-                || type == KeyAlgorithm.UNRECOGNIZED
-                || !wanted.test(type));
+    types.removeIf(type ->
+        type == KeyAlgorithm.KEY_ALGORITHM_UNSPECIFIED
+            || type == KeyAlgorithm.UNRECOGNIZED
+            || !wanted.test(type));
     return types;
   }
 

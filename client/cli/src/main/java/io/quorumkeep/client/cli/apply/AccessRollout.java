@@ -168,14 +168,13 @@ final class AccessRollout {
   /** What the changes allow anew or no longer deny, in words, by the grant or role that does it. */
   Map<ResourceRef, List<String>> widenings() {
     Map<ResourceRef, List<String>> found = new TreeMap<>();
-    transitions.forEach(
-        (grant, transition) -> {
-          ResourceRef cause =
-              changes.containsKey(grant) ? grant : updatedRole(grant, before).orElseThrow();
-          List<String> lines = found.computeIfAbsent(cause, ref -> new ArrayList<>());
-          transition.addedAllow().describe("is allowed").ifPresent(lines::add);
-          transition.removedDeny().describe("is no longer denied").ifPresent(lines::add);
-        });
+    transitions.forEach((grant, transition) -> {
+      ResourceRef cause =
+          changes.containsKey(grant) ? grant : updatedRole(grant, before).orElseThrow();
+      List<String> lines = found.computeIfAbsent(cause, ref -> new ArrayList<>());
+      transition.addedAllow().describe("is allowed").ifPresent(lines::add);
+      transition.removedDeny().describe("is no longer denied").ifPresent(lines::add);
+    });
     return found;
   }
 
@@ -223,12 +222,11 @@ final class AccessRollout {
   private Optional<ResourceRef> updatedRole(ResourceRef grant, Map<ResourceRef, Message> state) {
     return grant
         .dependency(state.get(grant))
-        .filter(
-            role ->
-                before.get(role) instanceof CreateRoleRequest old
-                    && after.get(role) instanceof CreateRoleRequest next
-                    && !Set.copyOf(old.getPermissionsList())
-                        .equals(Set.copyOf(next.getPermissionsList())));
+        .filter(role ->
+            before.get(role) instanceof CreateRoleRequest old
+                && after.get(role) instanceof CreateRoleRequest next
+                && !Set.copyOf(old.getPermissionsList())
+                    .equals(Set.copyOf(next.getPermissionsList())));
   }
 
   /** A grant with the permissions of its role written out. */

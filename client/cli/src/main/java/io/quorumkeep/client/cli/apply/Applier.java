@@ -35,14 +35,9 @@ final class Applier {
   ExitCode apply(Plan plan, Map<Step, ChangeValidation> results) {
     List<Step> denied = select(results, ChangeValidation::getPermissionDenied);
     if (!denied.isEmpty()) {
-      denied.forEach(
-          step ->
-              invocation.message(
-                  plan.locate(step.ref())
-                      + ": "
-                      + step.ref()
-                      + ": you need "
-                      + step.permissions()));
+      denied.forEach(step ->
+          invocation.message(
+              plan.locate(step.ref()) + ": " + step.ref() + ": you need " + step.permissions()));
       invocation.message("error: permission denied; nothing was changed");
       return ExitCode.DENIED;
     }

@@ -123,14 +123,13 @@ public final class ApplyCommands {
       invocation.message("warning: the cluster could not check for more errors: " + e.getMessage());
       return fail(invocation, problems);
     }
-    results.forEach(
-        (step, result) -> {
-          if (!result.getReason().isEmpty()) {
-            problems.add(
-                plan.locate(step.ref()),
-                "cannot " + step.change().action() + " " + step.ref() + ": " + result.getDetail());
-          }
-        });
+    results.forEach((step, result) -> {
+      if (!result.getReason().isEmpty()) {
+        problems.add(
+            plan.locate(step.ref()),
+            "cannot " + step.change().action() + " " + step.ref() + ": " + result.getDetail());
+      }
+    });
     results.forEach((step, result) -> checkGrant(invocation, plan, step, result, problems));
     return problems.isEmpty() ? action.apply(plan, results) : fail(invocation, problems);
   }

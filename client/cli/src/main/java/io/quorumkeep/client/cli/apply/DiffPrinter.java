@@ -62,12 +62,10 @@ final class DiffPrinter {
     covered.add(ResourceRef.grant("bootstrap-admin"));
     List<String> names =
         plan.live().specs().entrySet().stream()
-            .filter(
-                each ->
-                    each.getKey().kind() == ResourceKind.GRANT && !covered.contains(each.getKey()))
-            .filter(
-                each ->
-                    List.of("", plan.manifest().manager()).contains(Specs.manager(each.getValue())))
+            .filter(each ->
+                each.getKey().kind() == ResourceKind.GRANT && !covered.contains(each.getKey()))
+            .filter(each ->
+                List.of("", plan.manifest().manager()).contains(Specs.manager(each.getValue())))
             .map(each -> each.getKey().id())
             .toList();
     if (!names.isEmpty()) {

@@ -62,15 +62,14 @@ final class Exporter {
 
   private static Set<ResourceRef> belongingTo(String namespace, Map<ResourceRef, Message> specs) {
     Set<ResourceRef> found = new HashSet<>();
-    specs.forEach(
-        (ref, spec) -> {
-          if (ref.namespace().equals(namespace)
-              || (spec instanceof CreateGrantRequest grant
-                  && grant.getResource().startsWith("namespaces/" + namespace + "/"))) {
-            found.add(ref);
-            ref.dependency(spec).ifPresent(found::add);
-          }
-        });
+    specs.forEach((ref, spec) -> {
+      if (ref.namespace().equals(namespace)
+          || (spec instanceof CreateGrantRequest grant
+              && grant.getResource().startsWith("namespaces/" + namespace + "/"))) {
+        found.add(ref);
+        ref.dependency(spec).ifPresent(found::add);
+      }
+    });
     if (found.isEmpty()) {
       throw new UsageException(
           "nothing to export in " + namespace + "; see 'quorumkeep namespace list'");

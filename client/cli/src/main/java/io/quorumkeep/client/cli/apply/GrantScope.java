@@ -49,11 +49,10 @@ record GrantScope(String principal, String resource, Set<Permission> permissions
   Optional<String> describe(String verb) {
     String names =
         permissions.stream()
-            .map(
-                each ->
-                    MessageFieldParser.shortName(each.getValueDescriptor())
-                        .toLowerCase(Locale.ROOT)
-                        .replace('_', '-'))
+            .map(each ->
+                MessageFieldParser.shortName(each.getValueDescriptor())
+                    .toLowerCase(Locale.ROOT)
+                    .replace('_', '-'))
             .sorted()
             .collect(Collectors.joining(", "));
     return names.isEmpty()

@@ -105,12 +105,11 @@ final class LiveState {
             ListKeysResponse::getNextPageToken)
         .flatMap(page -> page.getKeysList().stream())
         .filter(key -> key.getState() != KeyState.KEY_STATE_DESTROYED)
-        .forEach(
-            key ->
-                add(
-                    new ResourceRef(
-                        ResourceKind.KEY, namespace, ResourceRef.lastSegment(key.getName())),
-                    key));
+        .forEach(key ->
+            add(
+                new ResourceRef(
+                    ResourceKind.KEY, namespace, ResourceRef.lastSegment(key.getName())),
+                key));
     readAliases(namespace);
   }
 
@@ -124,9 +123,8 @@ final class LiveState {
             token -> admin.listAliases(request.setPageToken(token).build()),
             ListAliasesResponse::getNextPageToken)
         .flatMap(page -> page.getAliasesList().stream())
-        .forEach(
-            alias ->
-                add(new ResourceRef(ResourceKind.ALIAS, namespace, alias.getAliasId()), alias));
+        .forEach(alias ->
+            add(new ResourceRef(ResourceKind.ALIAS, namespace, alias.getAliasId()), alias));
   }
 
   /** Whether this is the policy of a namespace that was never given one. */

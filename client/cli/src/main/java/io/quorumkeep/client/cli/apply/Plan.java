@@ -36,11 +36,10 @@ record Plan(Manifest manifest, LiveState live, List<ResourceChange> changes, boo
   List<Step> accessSteps() {
     return new AccessRollout(live.specs(), changes)
         .steps(manifest.manager()).stream()
-            .map(
-                step ->
-                    signsPrunes && step.request() instanceof RevokeGrantRequest
-                        ? step.with("managed_by", manifest.manager())
-                        : step)
+            .map(step ->
+                signsPrunes && step.request() instanceof RevokeGrantRequest
+                    ? step.with("managed_by", manifest.manager())
+                    : step)
             .toList();
   }
 

@@ -92,19 +92,17 @@ final class Planner {
             .toList();
     Map<ResourceRef, Message> desired = new HashMap<>();
     RemoteValidator.validate(invocation.admin(), creations, /* fieldsOnly= */ true)
-        .forEach(
-            (step, result) -> {
-              Declaration declaration =
-                  Objects.requireNonNull(manifest.declarations().get(step.ref()));
-              if (!result.getReason().isEmpty()) {
-                report(declaration, result.getField(), declaration.translate(result.getDetail()));
-              } else if (step.ref().dependency(step.request()).stream()
-                  .allMatch(needed -> isUndeclared(needed) || desired.containsKey(needed))) {
-                desired.put(
-                    step.ref(),
-                    (Message) result.getNormalized().getAllFields().values().iterator().next());
-              }
-            });
+        .forEach((step, result) -> {
+          Declaration declaration = Objects.requireNonNull(manifest.declarations().get(step.ref()));
+          if (!result.getReason().isEmpty()) {
+            report(declaration, result.getField(), declaration.translate(result.getDetail()));
+          } else if (step.ref().dependency(step.request()).stream()
+              .allMatch(needed -> isUndeclared(needed) || desired.containsKey(needed))) {
+            desired.put(
+                step.ref(),
+                (Message) result.getNormalized().getAllFields().values().iterator().next());
+          }
+        });
     return desired;
   }
 
@@ -203,10 +201,9 @@ final class Planner {
   /** A period that is written out also says that the key is to have an end. */
   private static boolean isExplicit(Declaration declaration, ManifestField field) {
     return declaration.fields().keySet().stream()
-        .anyMatch(
-            given ->
-                given.equals(field)
-                    || (field.name().equals("withoutEnd") && given.name().equals("processFor")));
+        .anyMatch(given ->
+            given.equals(field)
+                || (field.name().equals("withoutEnd") && given.name().equals("processFor")));
   }
 
   private void prune() {
@@ -245,10 +242,9 @@ final class Planner {
 
   private Stream<ResourceRef> managed() {
     return live.specs().entrySet().stream()
-        .filter(
-            entry ->
-                entry.getKey().kind() != ResourceKind.KEY
-                    && entry.getKey().kind() != ResourceKind.POLICY)
+        .filter(entry ->
+            entry.getKey().kind() != ResourceKind.KEY
+                && entry.getKey().kind() != ResourceKind.POLICY)
         .filter(entry -> Specs.manager(entry.getValue()).equals(manifest.manager()))
         .map(Map.Entry::getKey);
   }

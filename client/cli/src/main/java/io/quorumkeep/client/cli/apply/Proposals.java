@@ -45,11 +45,10 @@ public final class Proposals {
               ListProposalsResponse::getNextPageToken)
           .flatMap(page -> page.getProposalsList().stream())
           .filter(proposal -> proposal.getProposer().equals(caller))
-          .forEach(
-              proposal ->
-                  openByPrefix.put(
-                      ResourceRef.lastSegment(proposal.getName()).replaceFirst("[^-]*$", ""),
-                      proposal));
+          .forEach(proposal ->
+              openByPrefix.put(
+                  ResourceRef.lastSegment(proposal.getName()).replaceFirst("[^-]*$", ""),
+                  proposal));
     }
   }
 

@@ -143,17 +143,16 @@ final class AuditTrailVerification {
   void readTopic(AuditTopic topic) {
     topic.seek(resumed.offset());
     try {
-      topic.read(
-          json -> {
-            ClaimedRecord claimed = records.read(json);
-            if (repeated.isRepeated(claimed.record())) {
-              broken = repeated.accept(claimed).orElse(null);
-              return broken == null;
-            }
-            repeated.remember(claimed.record());
-            offset = topic.offset();
-            return accept(claimed);
-          });
+      topic.read(json -> {
+        ClaimedRecord claimed = records.read(json);
+        if (repeated.isRepeated(claimed.record())) {
+          broken = repeated.accept(claimed).orElse(null);
+          return broken == null;
+        }
+        repeated.remember(claimed.record());
+        offset = topic.offset();
+        return accept(claimed);
+      });
     } catch (MalformedRecordException e) {
       broken = noRecord(e);
     } catch (IllegalStateException e) {
@@ -162,11 +161,10 @@ final class AuditTrailVerification {
   }
 
   private void readJson(AuditFile source) throws IOException {
-    source.read(
-        json -> {
-          last = json;
-          return accept(records.read(json));
-        });
+    source.read(json -> {
+      last = json;
+      return accept(records.read(json));
+    });
     if (broken == null) {
       broken = verifier.endOfFile().orElse(null);
     }

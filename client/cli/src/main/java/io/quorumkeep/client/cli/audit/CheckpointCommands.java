@@ -113,11 +113,8 @@ public final class CheckpointCommands {
     }
     String text =
         keys.stream()
-            .map(
-                key ->
-                    (listed.getImportedKeysList().contains(key) ? IMPORTED + "\n" : "")
-                        + key
-                        + "\n")
+            .map(key ->
+                (listed.getImportedKeysList().contains(key) ? IMPORTED + "\n" : "") + key + "\n")
             .collect(Collectors.joining());
     warnOfImports(invocation, "the cluster", text);
     return invocation.write(text);

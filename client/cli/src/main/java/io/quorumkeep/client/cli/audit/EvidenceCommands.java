@@ -71,20 +71,19 @@ public final class EvidenceCommands {
   private static TextTable table(Stream<AuditRecord> records) {
     TextTable table =
         new TextTable("SEQUENCE", "TIME", "OPERATION", "RESOURCE", "PRINCIPAL", "NODE", "DETAILS");
-    records.forEach(
-        record ->
-            table.row(
-                Long.toString(record.getSequence()),
-                Times.instant(record.getTime()).toString(),
-                (record.getOperation() + " " + record.getReason()).strip(),
-                record.getResource()
-                    + (record.getVersion() == 0 ? "" : "/versions/" + record.getVersion()),
-                record.getPrincipal(),
-                record.getNode(),
-                record.getDetailsList().stream()
-                    .filter(detail -> !detail.getName().equals(KeyExchange.DETAIL))
-                    .map(detail -> detail.getName() + "=" + detail.getValue())
-                    .collect(Collectors.joining("; "))));
+    records.forEach(record ->
+        table.row(
+            Long.toString(record.getSequence()),
+            Times.instant(record.getTime()).toString(),
+            (record.getOperation() + " " + record.getReason()).strip(),
+            record.getResource()
+                + (record.getVersion() == 0 ? "" : "/versions/" + record.getVersion()),
+            record.getPrincipal(),
+            record.getNode(),
+            record.getDetailsList().stream()
+                .filter(detail -> !detail.getName().equals(KeyExchange.DETAIL))
+                .map(detail -> detail.getName() + "=" + detail.getValue())
+                .collect(Collectors.joining("; "))));
     return table;
   }
 

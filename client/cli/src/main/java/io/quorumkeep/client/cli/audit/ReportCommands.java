@@ -98,13 +98,12 @@ public final class ReportCommands {
     return OutputTarget.at(
             invocation.terminal(), invocation.text("--out").orElse(InputFiles.STANDARD))
         .butNoTerminal("refusing to write a signed report to a terminal; use --out FILE or a pipe")
-        .take(
-            out -> {
-              ReportGenerator.Signed signed = reporter.signed(scope, format.get());
-              out.write(signed.file());
-              signed.gaps().forEach(gap -> invocation.message("missing: " + gap));
-              return "a signed report";
-            });
+        .take(out -> {
+          ReportGenerator.Signed signed = reporter.signed(scope, format.get());
+          out.write(signed.file());
+          signed.gaps().forEach(gap -> invocation.message("missing: " + gap));
+          return "a signed report";
+        });
   }
 
   private static ReportScope scope(CommandContext invocation, ComplianceStandard standard) {

@@ -194,19 +194,18 @@ public final class BackupCommands {
     return OutputTarget.ofSecret(
             invocation.terminal(), invocation.text("--out").orElse(InputFiles.STANDARD))
         .butNoTerminal(OutputTarget.NO_BYTES)
-        .take(
-            out -> {
-              BackupArchive archive = new BackupArchive(BackupLocations.at(invocation.argument(0)));
-              if (archive.exists()) {
-                new BackupArchiveUnlocker(invocation, out).unlock(archive);
-                return "";
-              }
-              BackupFiles files = new BackupFiles(archive.store());
-              try (OpenedBackupKeys keys =
-                  RecoveryKeyFlags.key(invocation).openBackup(files.sealedKeys())) {
-                out.write(keys.mapPayload(bytes -> bytes));
-              }
-              return "";
-            });
+        .take(out -> {
+          BackupArchive archive = new BackupArchive(BackupLocations.at(invocation.argument(0)));
+          if (archive.exists()) {
+            new BackupArchiveUnlocker(invocation, out).unlock(archive);
+            return "";
+          }
+          BackupFiles files = new BackupFiles(archive.store());
+          try (OpenedBackupKeys keys =
+              RecoveryKeyFlags.key(invocation).openBackup(files.sealedKeys())) {
+            out.write(keys.mapPayload(bytes -> bytes));
+          }
+          return "";
+        });
   }
 }

@@ -144,14 +144,13 @@ final class RemoteCluster implements ArchivedCluster {
     }
     CompletableFuture<A> attempt = call.get();
     var unused =
-        attempt.whenComplete(
-            (response, failure) -> {
-              if (failure == null) {
-                result.complete(response);
-              } else {
-                result.completeExceptionally(failure);
-              }
-            });
+        attempt.whenComplete((response, failure) -> {
+          if (failure == null) {
+            result.complete(response);
+          } else {
+            result.completeExceptionally(failure);
+          }
+        });
     var unusedCancel = result.whenComplete((response, failure) -> attempt.cancel(false));
     if (hedges > 0) {
       CompletableFuture.delayedExecutor(HEDGE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)

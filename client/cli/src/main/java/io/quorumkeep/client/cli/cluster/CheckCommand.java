@@ -93,18 +93,17 @@ final class CheckCommand {
     List<SafeguardResult> results = merge(members.responses());
     members
         .untrusted()
-        .forEach(
-            (node, why) ->
-                results.add(
-                    SafeguardResult.newBuilder()
-                        .setId("certificates:" + node)
-                        .setState(SafeguardState.SAFEGUARD_STATE_GAP)
-                        .setFinding(why)
-                        .setConsequence("Clients cannot fail over to this member.")
-                        .setFix(
-                            "Install a server certificate for its client"
-                                + " address, or correct that address.")
-                        .build()));
+        .forEach((node, why) ->
+            results.add(
+                SafeguardResult.newBuilder()
+                    .setId("certificates:" + node)
+                    .setState(SafeguardState.SAFEGUARD_STATE_GAP)
+                    .setFinding(why)
+                    .setConsequence("Clients cannot fail over to this member.")
+                    .setFix(
+                        "Install a server certificate for its client"
+                            + " address, or correct that address.")
+                    .build()));
     if (!members.silent().isEmpty()) {
       results.add(
           SafeguardResult.newBuilder()
@@ -121,42 +120,36 @@ final class CheckCommand {
   /** A result that differs between members names the one that it is from. */
   private static List<SafeguardResult> merge(Map<String, CheckClusterResponse> byNode) {
     Map<String, Map<String, SafeguardResult>> bySafeguard = new LinkedHashMap<>();
-    byNode.forEach(
-        (node, response) -> {
-          for (SafeguardResult result : response.getResultsList()) {
-            boolean isShared =
-                byNode.values().stream()
-                    .allMatch(
-                        other ->
-                            other.getResultsList().stream()
-                                .anyMatch(
-                                    its ->
-                                        its.getId().equals(result.getId())
-                                            && its.getState() == result.getState()));
-            bySafeguard
-                .computeIfAbsent(result.getId().split(":", 2)[0], id -> new LinkedHashMap<>())
-                .merge(
-                    result.getId(),
-                    isShared
-                        ? result
-                        : result.toBuilder().setFinding(node + ": " + result.getFinding()).build(),
-                    (one, other) ->
-                        WORST_LAST.indexOf(other.getState()) > WORST_LAST.indexOf(one.getState())
-                            ? other
-                            : one);
-          }
-        });
+    byNode.forEach((node, response) -> {
+      for (SafeguardResult result : response.getResultsList()) {
+        boolean isShared =
+            byNode.values().stream()
+                .allMatch(other ->
+                    other.getResultsList().stream()
+                        .anyMatch(its ->
+                            its.getId().equals(result.getId())
+                                && its.getState() == result.getState()));
+        bySafeguard
+            .computeIfAbsent(result.getId().split(":", 2)[0], id -> new LinkedHashMap<>())
+            .merge(
+                result.getId(),
+                isShared
+                    ? result
+                    : result.toBuilder().setFinding(node + ": " + result.getFinding()).build(),
+                (one, other) ->
+                    WORST_LAST.indexOf(other.getState()) > WORST_LAST.indexOf(one.getState())
+                        ? other
+                        : one);
+      }
+    });
     List<SafeguardResult> merged = new ArrayList<>();
     bySafeguard
         .values()
-        .forEach(
-            results ->
-                results.values().stream()
-                    .filter(
-                        result ->
-                            results.size() == 1
-                                || result.getState() != SafeguardState.SAFEGUARD_STATE_OK)
-                    .forEach(merged::add));
+        .forEach(results ->
+            results.values().stream()
+                .filter(result ->
+                    results.size() == 1 || result.getState() != SafeguardState.SAFEGUARD_STATE_OK)
+                .forEach(merged::add));
     return merged;
   }
 

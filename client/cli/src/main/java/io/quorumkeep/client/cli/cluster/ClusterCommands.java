@@ -30,14 +30,13 @@ public final class ClusterCommands {
             .field(
                 "--for", "duration", "How long, up to 366d; 0s ends an acceptance. Default: 90d.")
             .last(flag -> flag.defaultsTo("90d"))
-            .does(
-                invocation ->
-                    invocation.call(
-                        ClusterServiceGrpc.getAcceptGapMethod(),
-                        invocation
-                            .fillFlags(AcceptGapRequest.newBuilder())
-                            .setGap(invocation.argument(0))
-                            .build())),
+            .does(invocation ->
+                invocation.call(
+                    ClusterServiceGrpc.getAcceptGapMethod(),
+                    invocation
+                        .fillFlags(AcceptGapRequest.newBuilder())
+                        .setGap(invocation.argument(0))
+                        .build())),
         CliCommand.group("upgrade", "Enables the features of a new build.", UpgradeCommands::all),
         CliCommand.group("member", "Manages cluster membership.", ClusterCommands::ofMembers),
         CliCommand.calling(

@@ -57,10 +57,9 @@ record ErasureCheck(
       covering()
           .flatMap(each -> each.getSkippedListenersList().stream())
           .distinct()
-          .forEach(
-              node ->
-                  places.add(
-                      "the skipped listener " + node + ": run 'erasure finalize' when it is back"));
+          .forEach(node ->
+              places.add(
+                  "the skipped listener " + node + ": run 'erasure finalize' when it is back"));
     }
     Stream.concat(
             certificates.stream()
@@ -73,22 +72,20 @@ record ErasureCheck(
         .forEach(name -> places.add(forgotten(name)));
     cluster.getOffsite().getCopiesList().stream()
         .filter(this::mayHaveErasedSecret)
-        .forEach(
-            each ->
-                places.add(
-                    (each.getName() + ", which is not known to lack the erased secret: run 'backup")
-                        + " follow' of 0.5 or later, whose log says what it cannot delete"));
+        .forEach(each ->
+            places.add(
+                (each.getName() + ", which is not known to lack the erased secret: run 'backup")
+                    + " follow' of 0.5 or later, whose log says what it cannot delete"));
     cluster.getRestoresList().stream()
         .filter(each -> mayHaveOutlived(each))
-        .forEach(
-            each ->
-                places.add(
-                    "the disks and backups of the former cluster "
-                        + each.getFormerClusterId()
-                        + (each.getCloneSourcesCount() > 0
-                            ? ", of which this one is a clone"
-                            : ": delete them, and run 'cluster accept-loss"
-                                + " --deleted-cluster ID'")));
+        .forEach(each ->
+            places.add(
+                "the disks and backups of the former cluster "
+                    + each.getFormerClusterId()
+                    + (each.getCloneSourcesCount() > 0
+                        ? ", of which this one is a clone"
+                        : ": delete them, and run 'cluster accept-loss"
+                            + " --deleted-cluster ID'")));
     return places;
   }
 

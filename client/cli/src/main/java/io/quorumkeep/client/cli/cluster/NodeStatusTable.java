@@ -26,21 +26,20 @@ record NodeStatusTable(List<GetNodeStatusResponse> answers, boolean askedAll) {
       }
     }
     TextTable table = new TextTable("NODE", "ADDRESS", "STATE", "LEADER", "TERM", "APPLIED");
-    addresses.forEach(
-        (node, address) ->
-            answers.stream()
-                .filter(answer -> answer.getNode().equals(node))
-                .findFirst()
-                .ifPresentOrElse(
-                    answer -> table.row(row(answer, address)),
-                    () ->
-                        table.row(
-                            node,
-                            address,
-                            faults().containsKey(node) ? "fenced" : missing(node),
-                            "-",
-                            "-",
-                            "-")));
+    addresses.forEach((node, address) ->
+        answers.stream()
+            .filter(answer -> answer.getNode().equals(node))
+            .findFirst()
+            .ifPresentOrElse(
+                answer -> table.row(row(answer, address)),
+                () ->
+                    table.row(
+                        node,
+                        address,
+                        faults().containsKey(node) ? "fenced" : missing(node),
+                        "-",
+                        "-",
+                        "-")));
     return table;
   }
 

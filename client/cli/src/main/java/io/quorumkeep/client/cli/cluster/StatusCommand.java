@@ -163,12 +163,11 @@ final class StatusCommand {
     Set<String> running =
         answers.stream().map(GetNodeStatusResponse::getNode).collect(Collectors.toSet());
     return answers.stream()
-        .map(
-            answer ->
-                answer.getMembersList().stream()
-                    .filter(MemberContact::getVoter)
-                    .map(MemberContact::getNode)
-                    .toList())
+        .map(answer ->
+            answer.getMembersList().stream()
+                .filter(MemberContact::getVoter)
+                .map(MemberContact::getNode)
+                .toList())
         .anyMatch(voters -> 2 * voters.stream().filter(running::contains).count() > voters.size());
   }
 

@@ -234,19 +234,18 @@ public final class CommandContext implements AutoCloseable {
           "refusing to write binary data to a terminal; use --out FILE, a pipe, or -o json");
     }
     Q request = built(fill(prototype(method).toBuilder()));
-    return to.take(
-        out -> {
-          A answer = admin().call(method, request);
-          ByteString bytes =
-              (ByteString) answer.getField(answer.getDescriptorForType().findFieldByName(field));
-          if (!to.isStandard() || !output.isJson()) {
-            bytes.writeTo(out);
-          }
-          if (output.isJson()) {
-            output.print(answer);
-          }
-          return bytes.size() + " bytes";
-        });
+    return to.take(out -> {
+      A answer = admin().call(method, request);
+      ByteString bytes =
+          (ByteString) answer.getField(answer.getDescriptorForType().findFieldByName(field));
+      if (!to.isStandard() || !output.isJson()) {
+        bytes.writeTo(out);
+      }
+      if (output.isJson()) {
+        output.print(answer);
+      }
+      return bytes.size() + " bytes";
+    });
   }
 
   /** Writes a text that is no secret to a new file, or to the output. */

@@ -44,18 +44,17 @@ public record EachMember<T>(
       addresses.remove(nodeOf.apply(first));
     }
     SortedMap<String, String> untrusted = new TreeMap<>();
-    addresses.forEach(
-        (name, address) -> {
-          try (QuorumkeepClient node = invocation.clientOf(address)) {
-            T response = question.apply(node.admin());
-            responses.put(nodeOf.apply(response), response);
-          } catch (QuorumkeepException e) {
-            invocation.message(name + ": " + e.failure().description());
-            if (e.failure().metadata().getOrDefault("tls", "").startsWith("NODE_")) {
-              untrusted.put(name, e.failure().description());
-            }
-          }
-        });
+    addresses.forEach((name, address) -> {
+      try (QuorumkeepClient node = invocation.clientOf(address)) {
+        T response = question.apply(node.admin());
+        responses.put(nodeOf.apply(response), response);
+      } catch (QuorumkeepException e) {
+        invocation.message(name + ": " + e.failure().description());
+        if (e.failure().metadata().getOrDefault("tls", "").startsWith("NODE_")) {
+          untrusted.put(name, e.failure().description());
+        }
+      }
+    });
     return new EachMember<>(
         responses,
         members.stream()

@@ -109,15 +109,14 @@ public final class EnvelopeCommands {
     return OutputTarget.ofSecret(
             invocation.terminal(), invocation.text("--out").orElse(InputFiles.STANDARD))
         .butNoTerminal(OutputTarget.NO_BYTES)
-        .take(
-            out -> {
-              byte[] bytes = result.get();
-              try {
-                out.write(bytes);
-                return bytes.length + " bytes";
-              } finally {
-                Arrays.fill(bytes, (byte) 0);
-              }
-            });
+        .take(out -> {
+          byte[] bytes = result.get();
+          try {
+            out.write(bytes);
+            return bytes.length + " bytes";
+          } finally {
+            Arrays.fill(bytes, (byte) 0);
+          }
+        });
   }
 }

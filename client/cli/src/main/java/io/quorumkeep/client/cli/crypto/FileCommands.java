@@ -67,15 +67,14 @@ public final class FileCommands {
     String target =
         invocation
             .text("--out")
-            .orElseGet(
-                () -> {
-                  if (!InputFiles.isStandard(file) && !file.endsWith(SUFFIX)) {
-                    throw new UsageException("specify the plaintext file with --out");
-                  }
-                  return InputFiles.isStandard(file)
-                      ? InputFiles.STANDARD
-                      : file.substring(0, file.length() - SUFFIX.length());
-                });
+            .orElseGet(() -> {
+              if (!InputFiles.isStandard(file) && !file.endsWith(SUFFIX)) {
+                throw new UsageException("specify the plaintext file with --out");
+              }
+              return InputFiles.isStandard(file)
+                  ? InputFiles.STANDARD
+                  : file.substring(0, file.length() - SUFFIX.length());
+            });
     EncryptedFiles files = new EncryptedFiles(NativeCiphers.connect(invocation));
     Conversion conversion =
         invocation
@@ -104,14 +103,13 @@ public final class FileCommands {
       throws IOException {
     return OutputTarget.ofSecret(invocation.terminal(), target)
         .butNoTerminal(OutputTarget.NO_BYTES)
-        .take(
-            out -> {
-              try (InputStream in = invocation.inputs().open(source);
-                  ProgressIndicator progress =
-                      new ProgressIndicator(invocation.terminal(), InputFiles.size(source))) {
-                conversion.run(in, out, progress::at);
-              }
-              return "";
-            });
+        .take(out -> {
+          try (InputStream in = invocation.inputs().open(source);
+              ProgressIndicator progress =
+                  new ProgressIndicator(invocation.terminal(), InputFiles.size(source))) {
+            conversion.run(in, out, progress::at);
+          }
+          return "";
+        });
   }
 }

@@ -118,14 +118,12 @@ final class ReEncryptCommand {
 
   private ExitCode pipe() throws IOException {
     return OutputTarget.at(invocation.terminal(), target)
-        .take(
-            out -> {
-              Writer writer =
-                  new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
-              convert(0, text -> writer.append(text).append('\n'));
-              writer.flush();
-              return written + " lines";
-            });
+        .take(out -> {
+          Writer writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+          convert(0, text -> writer.append(text).append('\n'));
+          writer.flush();
+          return written + " lines";
+        });
   }
 
   private void convert(long linesBefore, Lines out) throws IOException {

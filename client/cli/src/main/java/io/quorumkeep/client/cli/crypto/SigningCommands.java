@@ -51,16 +51,15 @@ final class SigningCommands {
     String file = invocation.argument(1);
     SignedFiles files = new SignedFiles(NativeCiphers.connect(invocation));
     return OutputTarget.at(invocation.terminal(), FileCommands.target(invocation, file, SUFFIX))
-        .take(
-            out -> {
-              try (InputStream in = invocation.inputs().open(file);
-                  ProgressIndicator progress =
-                      new ProgressIndicator(invocation.terminal(), InputFiles.size(file))) {
-                String signature = files.sign(invocation.subject(), in, progress::at);
-                out.write(signature.getBytes(StandardCharsets.UTF_8));
-              }
-              return "";
-            });
+        .take(out -> {
+          try (InputStream in = invocation.inputs().open(file);
+              ProgressIndicator progress =
+                  new ProgressIndicator(invocation.terminal(), InputFiles.size(file))) {
+            String signature = files.sign(invocation.subject(), in, progress::at);
+            out.write(signature.getBytes(StandardCharsets.UTF_8));
+          }
+          return "";
+        });
   }
 
   private static ExitCode verify(CommandContext invocation) throws IOException {

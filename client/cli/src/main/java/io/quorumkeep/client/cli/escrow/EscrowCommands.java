@@ -71,22 +71,21 @@ public final class EscrowCommands {
     OutputTarget to =
         OutputTarget.ofSecret(invocation.terminal(), invocation.text("--out").orElseThrow())
             .butNoTerminal(OutputTarget.NO_BYTES);
-    return to.take(
-        out -> {
-          GetImageResponse answer =
-              invocation.admin().getImage(invocation.fill(GetImageRequest.newBuilder()).build());
-          byte[] content = answer.getContent().toByteArray();
-          if (!OpenedEscrowCopy.digestOf(content)
-              .equals(ValueFormatter.hex(answer.getImage().getImageDigest()))) {
-            throw new UsageException(
-                "the downloaded escrow copy does not match the one on record; nothing was saved");
-          }
-          out.write(content);
-          if (!to.isStandard()) {
-            invocation.output().print(answer.getImage());
-          }
-          return "";
-        });
+    return to.take(out -> {
+      GetImageResponse answer =
+          invocation.admin().getImage(invocation.fill(GetImageRequest.newBuilder()).build());
+      byte[] content = answer.getContent().toByteArray();
+      if (!OpenedEscrowCopy.digestOf(content)
+          .equals(ValueFormatter.hex(answer.getImage().getImageDigest()))) {
+        throw new UsageException(
+            "the downloaded escrow copy does not match the one on record; nothing was saved");
+      }
+      out.write(content);
+      if (!to.isStandard()) {
+        invocation.output().print(answer.getImage());
+      }
+      return "";
+    });
   }
 
   private static ExitCode verify(CommandContext invocation) {

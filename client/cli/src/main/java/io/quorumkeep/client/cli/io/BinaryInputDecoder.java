@@ -63,9 +63,8 @@ public final class BinaryInputDecoder {
         blocks.stream()
             .filter(block -> !block.type().endsWith("PRIVATE KEY"))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new UsageException("the file contains only a private key, which is not sent"));
+            .orElseThrow(() ->
+                new UsageException("the file contains only a private key, which is not sent"));
     if (!first.type().equals("CERTIFICATE")) {
       return first.content();
     }

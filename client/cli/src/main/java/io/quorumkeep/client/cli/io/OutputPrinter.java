@@ -183,10 +183,9 @@ public final class OutputPrinter {
       return;
     }
     TextTable table = new TextTable("FIELD", "VALUE");
-    values.forEach(
-        (name, value) ->
-            table.row(
-                name.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT), String.valueOf(value)));
+    values.forEach((name, value) ->
+        table.row(
+            name.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT), String.valueOf(value)));
     print(table);
   }
 

@@ -110,11 +110,10 @@ public final class OutputTarget {
    * @param what it is, for the message; may be empty
    */
   public ExitCode take(String what, String text) throws IOException {
-    return take(
-        out -> {
-          out.write(text.getBytes(StandardCharsets.UTF_8));
-          return what;
-        });
+    return take(out -> {
+      out.write(text.getBytes(StandardCharsets.UTF_8));
+      return what;
+    });
   }
 
   /** Where a new file would be: a link may lead elsewhere. */

@@ -69,14 +69,13 @@ public final class TextTable {
   public static String printable(String text) {
     StringBuilder safe = new StringBuilder(text.length());
     text.codePoints()
-        .forEach(
-            point -> {
-              if (Character.isISOControl(point) || Character.getType(point) == Character.FORMAT) {
-                safe.append('?');
-              } else {
-                safe.appendCodePoint(point);
-              }
-            });
+        .forEach(point -> {
+          if (Character.isISOControl(point) || Character.getType(point) == Character.FORMAT) {
+            safe.append('?');
+          } else {
+            safe.appendCodePoint(point);
+          }
+        });
     return safe.toString();
   }
 }

@@ -106,9 +106,8 @@ final class AttributeCommands {
       }
     }
     List<Attribute> added = given(invocation);
-    added.forEach(
-        next ->
-            all.removeIf(each -> !each.getPublicKey() && each.getName().equals(next.getName())));
+    added.forEach(next ->
+        all.removeIf(each -> !each.getPublicKey() && each.getName().equals(next.getName())));
     all.addAll(added);
     if (invocation.has("--remove") || !added.isEmpty()) {
       invocation.reportOffsite(

@@ -50,18 +50,16 @@ final class KeyListCommand {
     more.put(
         "KMIP STATE",
         dates.stream()
-            .map(
-                each ->
-                    each.hasKmipState() ? each.getKmipState().name().replace("KEY_STATE_", "") : "")
+            .map(each ->
+                each.hasKmipState() ? each.getKmipState().name().replace("KEY_STATE_", "") : "")
             .toList());
     more.put(
         "OLDER VERSIONS IN SERVICE",
         dates.stream()
-            .map(
-                each ->
-                    each.getOlderVersionsInServiceList().stream()
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(", ")))
+            .map(each ->
+                each.getOlderVersionsInServiceList().stream()
+                    .map(String::valueOf)
+                    .collect(Collectors.joining(", ")))
             .toList());
     invocation.output().print(OutputPrinter.rows(Key.getDescriptor(), keys, more));
     return ExitCode.OK;
@@ -74,10 +72,9 @@ final class KeyListCommand {
     return Pages.of(
             token -> invocation.admin().listKeys(request.setPageToken(token).build()),
             ListKeysResponse::getNextPageToken)
-        .peek(
-            page ->
-                page.getWarningsList().stream()
-                    .filter(each -> request.hasUnusedSince() && warned.add(each))
-                    .forEach(each -> invocation.message("warning: " + each)));
+        .peek(page ->
+            page.getWarningsList().stream()
+                .filter(each -> request.hasUnusedSince() && warned.add(each))
+                .forEach(each -> invocation.message("warning: " + each)));
   }
 }

@@ -35,11 +35,10 @@ final class KeyRecipientsCommand {
             ResourceNameExpander::keyOrVersion,
             "pay/card/3, pay/card for all versions, or a full name. A whole key also needs the"
                 + " permission read-history.")
-        .does(
-            invocation ->
-                ResourceNameExpander.isVersion(invocation.subject())
-                    ? ofVersion(invocation)
-                    : ofKey(invocation));
+        .does(invocation ->
+            ResourceNameExpander.isVersion(invocation.subject())
+                ? ofVersion(invocation)
+                : ofKey(invocation));
   }
 
   private static ExitCode ofVersion(CommandContext invocation) {

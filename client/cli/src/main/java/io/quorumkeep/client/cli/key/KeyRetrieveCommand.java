@@ -45,18 +45,17 @@ final class KeyRetrieveCommand {
       to.butNoTerminal(
           "material is not printed to a terminal; use --out FILE, a pipe, or --show-material");
     }
-    return to.take(
-        out -> {
-          try (RetrievedKey key = invocation.client().retrieve(invocation.subject())) {
-            if (!shown) {
-              key.useMaterial(out::write);
-            }
-            if (shown || invocation.output().isJson()) {
-              show(invocation, key);
-            }
-            return key.length() + " bytes of " + key.name();
-          }
-        });
+    return to.take(out -> {
+      try (RetrievedKey key = invocation.client().retrieve(invocation.subject())) {
+        if (!shown) {
+          key.useMaterial(out::write);
+        }
+        if (shown || invocation.output().isJson()) {
+          show(invocation, key);
+        }
+        return key.length() + " bytes of " + key.name();
+      }
+    });
   }
 
   private static void show(CommandContext invocation, RetrievedKey key) {

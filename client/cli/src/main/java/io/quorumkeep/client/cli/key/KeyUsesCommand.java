@@ -67,15 +67,14 @@ final class KeyUsesCommand {
     Pages.of(
             token -> invocation.admin().listKeyUses(request.setPageToken(token).build()),
             ListKeyUsesResponse::getNextPageToken)
-        .forEach(
-            page -> {
-              page.getUsesList().forEach(this::add);
-              covered.scanned(page.getToSequence(), page.getEndSequence());
-              covered.covered(page.getCoverage());
-              if (page.hasHeldSinceTime()) {
-                covered.heldSince(page.getHeldSinceTime());
-              }
-            });
+        .forEach(page -> {
+          page.getUsesList().forEach(this::add);
+          covered.scanned(page.getToSequence(), page.getEndSequence());
+          covered.covered(page.getCoverage());
+          if (page.hasHeldSinceTime()) {
+            covered.heldSince(page.getHeldSinceTime());
+          }
+        });
     return covered.report(Claim.ofList(all.size()));
   }
 

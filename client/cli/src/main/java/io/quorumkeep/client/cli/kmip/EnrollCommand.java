@@ -224,9 +224,8 @@ public final class EnrollCommand {
     }
     return given
         .map(list -> Stream.of(list.split(",", -1)).map(String::strip))
-        .orElseGet(
-            () ->
-                invocation.nodes().stream().map(node -> node.replaceAll("^\\w+:/+|:[0-9]+/?$", "")))
+        .orElseGet(() ->
+            invocation.nodes().stream().map(node -> node.replaceAll("^\\w+:/+|:[0-9]+/?$", "")))
         .map(EnrollCommand::endpoint)
         .distinct()
         .toList();

@@ -98,12 +98,11 @@ public final class ManifestReader {
     if (version == null) {
       document.report("add the line \"apiVersion: " + Manifest.API_VERSION + "\"");
     } else {
-      version.parse(
-          text -> {
-            if (!text.equals(Manifest.API_VERSION)) {
-              version.report("expected " + Manifest.API_VERSION + ", not " + text);
-            }
-          });
+      version.parse(text -> {
+        if (!text.equals(Manifest.API_VERSION)) {
+          version.report("expected " + Manifest.API_VERSION + ", not " + text);
+        }
+      });
     }
     YamlValue manager = fields.get("managedBy");
     if (manager == null) {
@@ -167,11 +166,10 @@ public final class ManifestReader {
     Message.Builder spec = ref.newSpec();
     Map<ManifestField, Location> locations = new LinkedHashMap<>();
     fieldsOf(ref.kind(), value)
-        .forEach(
-            (field, given) -> {
-              locations.put(field, given.location());
-              readField(field, given, spec);
-            });
+        .forEach((field, given) -> {
+          locations.put(field, given.location());
+          readField(field, given, spec);
+        });
     boolean valid = problems.count() == problemsBefore;
     Declaration first =
         declarations.putIfAbsent(

@@ -29,22 +29,21 @@ public final class ManifestWriter {
   private static Map<String, Object> document(SortedMap<ResourceRef, Message> specs) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("apiVersion", Manifest.API_VERSION);
-    specs.forEach(
-        (ref, spec) -> {
-          Map<String, Object> parent =
-              ref.namespace().isEmpty()
-                  ? document
-                  : section(section(document, "namespaces"), ref.namespace());
-          Map<String, Object> values = ref.kind().values(spec);
-          switch (ref.kind()) {
-            case POLICY -> parent.put("policy", values);
-            case KEY -> section(parent, "keys").put(ref.id(), values);
-            case ALIAS ->
-                section(parent, "aliases").put(ref.id(), ResourceKind.ALIAS_TARGET.describe(spec));
-            case ROLE -> section(parent, "roles").put(ref.id(), values);
-            case GRANT -> section(parent, "grants").put(ref.id(), values);
-          }
-        });
+    specs.forEach((ref, spec) -> {
+      Map<String, Object> parent =
+          ref.namespace().isEmpty()
+              ? document
+              : section(section(document, "namespaces"), ref.namespace());
+      Map<String, Object> values = ref.kind().values(spec);
+      switch (ref.kind()) {
+        case POLICY -> parent.put("policy", values);
+        case KEY -> section(parent, "keys").put(ref.id(), values);
+        case ALIAS ->
+            section(parent, "aliases").put(ref.id(), ResourceKind.ALIAS_TARGET.describe(spec));
+        case ROLE -> section(parent, "roles").put(ref.id(), values);
+        case GRANT -> section(parent, "grants").put(ref.id(), values);
+      }
+    });
     return document;
   }
 

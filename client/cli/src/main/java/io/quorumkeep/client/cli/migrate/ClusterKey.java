@@ -33,18 +33,17 @@ record ClusterKey(Key key, NavigableMap<Integer, KeyVersion> shared, boolean ski
 
   static Optional<ClusterKey> find(QuorumkeepAdmin admin, String name, TransitKey original) {
     return get(admin, name)
-        .map(
-            found -> {
-              ClusterKey existing =
-                  new ClusterKey(found.getKey(), new TreeMap<>(), found.hasNextVersion());
-              int last = Math.min(original.latest(), existing.latest());
-              for (int number = original.first(); number <= last; number++) {
-                int version = number;
-                get(admin, name + "/versions/" + version)
-                    .ifPresent(each -> existing.shared().put(version, each.getVersion()));
-              }
-              return existing;
-            });
+        .map(found -> {
+          ClusterKey existing =
+              new ClusterKey(found.getKey(), new TreeMap<>(), found.hasNextVersion());
+          int last = Math.min(original.latest(), existing.latest());
+          for (int number = original.first(); number <= last; number++) {
+            int version = number;
+            get(admin, name + "/versions/" + version)
+                .ifPresent(each -> existing.shared().put(version, each.getVersion()));
+          }
+          return existing;
+        });
   }
 
   /** A key or a version, if it exists. */

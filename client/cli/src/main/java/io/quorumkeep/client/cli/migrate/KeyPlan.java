@@ -51,11 +51,10 @@ record KeyPlan(
   /** The attributes that are not yet as wanted, by their names in an update mask. */
   List<String> differences(Key key) {
     return Stream.of("deletable", "rotation_policy", "version_limits", "compact_ciphertexts")
-        .filter(
-            path -> {
-              FieldDescriptor field = Key.getDescriptor().findFieldByName(path);
-              return !key.getField(field).equals(wanted.getField(field));
-            })
+        .filter(path -> {
+          FieldDescriptor field = Key.getDescriptor().findFieldByName(path);
+          return !key.getField(field).equals(wanted.getField(field));
+        })
         .toList();
   }
 

@@ -87,11 +87,10 @@ final class KeyPlanner {
         .purpose()
         .or(() -> options.rsaPurpose(name))
         .or(() -> existing.map(found -> purposeOf(found.key())))
-        .orElseThrow(
-            () ->
-                MigrationException.blocked(
-                    "in the cluster an RSA key either signs or encrypts; choose with"
-                        + (" --rsa-sign " + name + " or --rsa-encrypt " + name)));
+        .orElseThrow(() ->
+            MigrationException.blocked(
+                "in the cluster an RSA key either signs or encrypts; choose with"
+                    + (" --rsa-sign " + name + " or --rsa-encrypt " + name)));
   }
 
   private static TransitType.Purpose purposeOf(Key key) {
@@ -248,10 +247,9 @@ final class KeyPlanner {
       changes.add("copy " + KeyReport.range(plan.from(), original.latest()));
     }
     plan.existing()
-        .ifPresent(
-            found ->
-                changes.addAll(
-                    found.isUnfinished() ? List.of("finish") : plan.differences(found.key())));
+        .ifPresent(found ->
+            changes.addAll(
+                found.isUnfinished() ? List.of("finish") : plan.differences(found.key())));
     report.planned(String.join(", ", changes), growth(plan));
 
     int oldest = plan.existing().map(found -> found.shared().firstKey()).orElse(plan.from());

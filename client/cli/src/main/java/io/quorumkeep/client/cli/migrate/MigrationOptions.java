@@ -97,10 +97,9 @@ record MigrationOptions(
         .flatMap(Collection::stream)
         .filter(pattern -> names.stream().noneMatch(name -> matches(List.of(pattern), name)))
         .findFirst()
-        .ifPresent(
-            pattern -> {
-              throw new UsageException("no key of " + mount + " is named \"" + pattern + "\"");
-            });
+        .ifPresent(pattern -> {
+          throw new UsageException("no key of " + mount + " is named \"" + pattern + "\"");
+        });
     List<String> selected =
         names.stream()
             .filter(name -> (only.isEmpty() || matches(only, name)) && !matches(except, name))
@@ -134,10 +133,9 @@ record MigrationOptions(
   /** A pattern is a name, or a prefix and "*", as in grants. */
   private static boolean matches(List<String> patterns, String name) {
     return patterns.stream()
-        .anyMatch(
-            pattern ->
-                pattern.endsWith("*")
-                    ? name.startsWith(pattern.substring(0, pattern.length() - 1))
-                    : name.equals(pattern));
+        .anyMatch(pattern ->
+            pattern.endsWith("*")
+                ? name.startsWith(pattern.substring(0, pattern.length() - 1))
+                : name.equals(pattern));
   }
 }

@@ -174,14 +174,13 @@ final class OldCiphertextReads {
       rows.forEach((reader, reads) -> invocation.terminal().out().println(json(reader, reads)));
     } else {
       TextTable table = new TextTable("KEY", "PRINCIPAL", "DECRYPTED", "REWRAPPED", "LAST READ");
-      rows.forEach(
-          (reader, reads) ->
-              table.row(
-                  ResourceNameExpander.brief(reader.key()),
-                  reader.principal(),
-                  Long.toString(reads.decrypted()),
-                  Long.toString(reads.rewrapped()),
-                  reads.last().toString()));
+      rows.forEach((reader, reads) ->
+          table.row(
+              ResourceNameExpander.brief(reader.key()),
+              reader.principal(),
+              Long.toString(reads.decrypted()),
+              Long.toString(reads.rewrapped()),
+              reads.last().toString()));
       invocation.output().print(table);
     }
   }

@@ -99,14 +99,13 @@ public final class S3CheckpointStore implements CheckpointStore {
             .min(
                 Comparator.comparing(ObjectVersion::key).thenComparing(ObjectVersion::lastModified))
             .filter(version -> marked.isEmpty() || version.key().compareTo(marked.get()) <= 0)
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "the newest checkpoint was deleted from "
-                            + folder
-                            + " ("
-                            + marked.orElse(prefix)
-                            + "); find out who did that, and give the witness a new prefix"));
+            .orElseThrow(() ->
+                new IOException(
+                    "the newest checkpoint was deleted from "
+                        + folder
+                        + " ("
+                        + marked.orElse(prefix)
+                        + "); find out who did that, and give the witness a new prefix"));
     S3Object object =
         new S3Object(folder.client(), folder.bucket(), first.key(), first.versionId());
     if (!Boolean.TRUE.equals(first.isLatest())) {

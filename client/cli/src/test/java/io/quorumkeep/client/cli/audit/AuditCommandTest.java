@@ -322,10 +322,9 @@ class AuditCommandTest {
     assertThat(cli.out().lines().toList())
         .hasSize(3)
         .satisfies(lines -> assertThat(lines.get(0)).startsWith("SEQUENCE  TIME"))
-        .satisfies(
-            lines ->
-                assertThat(lines.get(1))
-                    .startsWith("2499      2026-03-01T12:00:02.499Z  DENIED    ROTATE_KEY"));
+        .satisfies(lines ->
+            assertThat(lines.get(1))
+                .startsWith("2499      2026-03-01T12:00:02.499Z  DENIED    ROTATE_KEY"));
   }
 
   @Test
@@ -337,12 +336,11 @@ class AuditCommandTest {
     assertThat(cli.out().lines())
         .hasSize(COUNT - 99)
         .first()
-        .satisfies(
-            line ->
-                assertThat(line)
-                    .startsWith("{\"sequence\":\"100\",\"time\":\"2026-03-01T12:00:00.100Z\",")
-                    .contains("\"decision\":\"DECISION_ALLOWED\"")
-                    .endsWith("\"chainHead\":\"" + base64 + "\"}"));
+        .satisfies(line ->
+            assertThat(line)
+                .startsWith("{\"sequence\":\"100\",\"time\":\"2026-03-01T12:00:00.100Z\",")
+                .contains("\"decision\":\"DECISION_ALLOWED\"")
+                .endsWith("\"chainHead\":\"" + base64 + "\"}"));
   }
 
   @Test

@@ -92,11 +92,10 @@ class BucketBackupTest {
     backups.gives(1, Instant.EPOCH, 1, PART_BYTES);
     assertThat(cli.run("backup", "create", "--to", in("unlisted"))).isZero();
     s3.gate()
-        .obey(
-            request ->
-                request.getRequestURI().toString().contains("list-type")
-                    ? Fate.FORBIDDEN
-                    : Fate.PASSES);
+        .obey(request ->
+            request.getRequestURI().toString().contains("list-type")
+                ? Fate.FORBIDDEN
+                : Fate.PASSES);
 
     assertThat(cli.run("backup", "verify", in("unlisted"))).as(cli.err()).isZero();
   }
@@ -105,12 +104,11 @@ class BucketBackupTest {
   void givenBucketWithObjectLock_whenBackedUp_thenAllThatIsWrittenHasAChecksum() {
     backups.gives(1, Instant.EPOCH, MANY, PART_BYTES);
     s3.gate()
-        .obey(
-            request ->
-                request.getRequestMethod().equals("PUT")
-                        && !request.getRequestHeaders().containsKey("Content-MD5")
-                    ? Fate.INVALID
-                    : Fate.PASSES);
+        .obey(request ->
+            request.getRequestMethod().equals("PUT")
+                    && !request.getRequestHeaders().containsKey("Content-MD5")
+                ? Fate.INVALID
+                : Fate.PASSES);
 
     assertThat(cli.run("backup", "create", "--to", in("locked/monday"))).as(cli.err()).isZero();
   }
@@ -119,13 +117,12 @@ class BucketBackupTest {
   void givenBucketThatTakesNothingForLong_whenBackedUp_thenTheNodeHearsThatItGoesOn() {
     backups.gives(1, Instant.EPOCH, MANY, PART_BYTES);
     s3.gate()
-        .obey(
-            request -> {
-              if (request.getRequestURI().toString().contains("partNumber=1&")) {
-                backups.awaitRepetition();
-              }
-              return Fate.PASSES;
-            });
+        .obey(request -> {
+          if (request.getRequestURI().toString().contains("partNumber=1&")) {
+            backups.awaitRepetition();
+          }
+          return Fate.PASSES;
+        });
 
     assertThat(cli.run("backup", "create", "--to", in("slow/monday"))).as(cli.err()).isZero();
   }
@@ -153,13 +150,12 @@ class BucketBackupTest {
     backups.gives(1, Instant.EPOCH, MANY, PART_BYTES);
     AtomicInteger completions = new AtomicInteger();
     s3.gate()
-        .obey(
-            request -> {
-              if (!completes(request)) {
-                return Fate.PASSES;
-              }
-              return completions.getAndIncrement() == 0 ? Fate.ANSWER_IS_LOST : Fate.UNKNOWN;
-            });
+        .obey(request -> {
+          if (!completes(request)) {
+            return Fate.PASSES;
+          }
+          return completions.getAndIncrement() == 0 ? Fate.ANSWER_IS_LOST : Fate.UNKNOWN;
+        });
 
     assertThat(cli.run("backup", "create", "--to", in("lost/monday"))).as(cli.err()).isZero();
 
@@ -176,10 +172,9 @@ class BucketBackupTest {
   void givenBucketWithVersions_whenExpired_thenKeysOfDeletedBackupsAreGoneToo() {
     String bucket = "versions";
     client.createBucket(create -> create.bucket(bucket));
-    client.putBucketVersioning(
-        put ->
-            put.bucket(bucket)
-                .versioningConfiguration(kept -> kept.status(BucketVersioningStatus.ENABLED)));
+    client.putBucketVersioning(put ->
+        put.bucket(bucket)
+            .versioningConfiguration(kept -> kept.status(BucketVersioningStatus.ENABLED)));
     String place = "s3://" + bucket + "/daily";
     backups.hasErased(2);
     backups.gives(2, Instant.EPOCH, 1, 1);
@@ -229,11 +224,10 @@ class BucketBackupTest {
   @Test
   void givenServerThatKnowsNoVersions_whenExpiredAndPruned_thenItWorksAllTheSame() {
     s3.gate()
-        .obey(
-            request ->
-                request.getRequestURI().toString().contains("?versions")
-                    ? Fate.UNSUPPORTED
-                    : Fate.PASSES);
+        .obey(request ->
+            request.getRequestURI().toString().contains("?versions")
+                ? Fate.UNSUPPORTED
+                : Fate.PASSES);
     backups.hasErased(2);
     for (int epoch = 2; epoch <= 3; epoch++) {
       backups.gives(epoch, Instant.ofEpochSecond(epoch), 1, 1);

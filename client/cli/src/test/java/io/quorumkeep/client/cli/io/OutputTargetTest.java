@@ -45,12 +45,11 @@ class OutputTargetTest {
     Path file = home.resolve("made");
 
     at(file)
-        .take(
-            stream -> {
-              stream.write(1);
-              assertThat(file).doesNotExist();
-              return "a byte";
-            });
+        .take(stream -> {
+          stream.write(1);
+          assertThat(file).doesNotExist();
+          return "a byte";
+        });
 
     assertThat(file).hasBinaryContent(new byte[] {1});
     assertThat(Files.getPosixFilePermissions(file)).hasSize(2);
@@ -62,14 +61,12 @@ class OutputTargetTest {
   void givenFailure_whenWritten_thenNothingIsLeftAndTheNextTryWorks() throws IOException {
     Path file = home.resolve("made");
 
-    assertThatThrownBy(
-            () ->
-                at(file)
-                    .take(
-                        stream -> {
-                          stream.write(1);
-                          throw new IOException("the cluster is gone");
-                        }))
+    assertThatThrownBy(() ->
+            at(file)
+                .take(stream -> {
+                  stream.write(1);
+                  throw new IOException("the cluster is gone");
+                }))
         .hasMessage("the cluster is gone");
 
     assertThat(home).isEmptyDirectory();
@@ -81,15 +78,13 @@ class OutputTargetTest {
   void givenTwoCommandsForOneFile_whenBothWrite_thenTheFirstStays() {
     Path file = home.resolve("made");
 
-    assertThatThrownBy(
-            () ->
-                at(file)
-                    .take(
-                        stream -> {
-                          stream.write('2');
-                          at(file).take("", "first");
-                          return "";
-                        }))
+    assertThatThrownBy(() ->
+            at(file)
+                .take(stream -> {
+                  stream.write('2');
+                  at(file).take("", "first");
+                  return "";
+                }))
         .hasMessageContaining("already exists");
 
     assertThat(file).hasContent("first");

@@ -52,11 +52,10 @@ class WitnessCommandTest {
             "--tls-cert=a.pem", "both --tls-cert and --tls-key",
             "--lock-for=30d", "both --bucket and --lock-for",
             "--name=two words", "without spaces")
-        .forEach(
-            (flag, advice) -> {
-              assertThat(cli.run("witness", "--directory=" + home, trust, flag)).isEqualTo(1);
-              assertThat(cli.err()).contains(advice);
-            });
+        .forEach((flag, advice) -> {
+          assertThat(cli.run("witness", "--directory=" + home, trust, flag)).isEqualTo(1);
+          assertThat(cli.err()).contains(advice);
+        });
     assertThat(cli.run("witness", "--directory=" + home, trust + "-typo")).isEqualTo(1);
     assertThat(cli.err()).contains("trust-typo: no such file");
   }

@@ -44,18 +44,17 @@ final class JaasFile {
   private static String text(AppConfigurationEntry module) {
     StringBuilder text = new StringBuilder(module.getLoginModuleName()).append(" required");
     new TreeMap<String, Object>(module.getOptions())
-        .forEach(
-            (name, value) ->
-                text.append(' ')
-                    .append(name)
-                    .append("=\"")
-                    .append(
-                        value
-                            .toString()
-                            .replace("\\", "\\\\")
-                            .replace("\"", "\\\"")
-                            .replace("\n", "\\n"))
-                    .append('"'));
+        .forEach((name, value) ->
+            text.append(' ')
+                .append(name)
+                .append("=\"")
+                .append(
+                    value
+                        .toString()
+                        .replace("\\", "\\\\")
+                        .replace("\"", "\\\"")
+                        .replace("\n", "\\n"))
+                .append('"'));
     return text.append(';').toString();
   }
 }

@@ -67,13 +67,12 @@ final class TopicSettings {
     }
     Map<String, String> wanted = new TreeMap<>(WANTED);
     wanted.putAll(ANY_TIME);
-    wanted.forEach(
-        (name, value) -> {
-          String is = found.getOrDefault(name, value);
-          if (!is.equals(value)) {
-            weak.add(name + "=" + is + " instead of " + value);
-          }
-        });
+    wanted.forEach((name, value) -> {
+      String is = found.getOrDefault(name, value);
+      if (!is.equals(value)) {
+        weak.add(name + "=" + is + " instead of " + value);
+      }
+    });
     return weak;
   }
 }

@@ -58,15 +58,14 @@ public final class FingerprintExchange {
   /** Returns {@code plain} plus the handlers that take fingerprints. */
   public Map<String, PeerChannel.Handler> extend(Map<String, PeerChannel.Handler> plain) {
     Map<String, PeerChannel.Handler> handlers = new LinkedHashMap<>(plain);
-    plain.forEach(
-        (method, handler) -> {
-          if (carriers.contains(method)) {
-            handlers.put(
-                method + SUFFIX,
-                (caller, request) ->
-                    handler.handle(caller, strip(caller, request)).thenApply(this::prefix));
-          }
-        });
+    plain.forEach((method, handler) -> {
+      if (carriers.contains(method)) {
+        handlers.put(
+            method + SUFFIX,
+            (caller, request) ->
+                handler.handle(caller, strip(caller, request)).thenApply(this::prefix));
+      }
+    });
     handlers.put(
         METHOD,
         (caller, request) -> {
@@ -87,11 +86,10 @@ public final class FingerprintExchange {
       }
       return noteBuild(peer, plain.callOverStream(peer, method + SUFFIX, prefix(request), timeout))
           .thenApply(response -> strip(peer, response))
-          .exceptionallyCompose(
-              failure ->
-                  isUnknownMethod(failure)
-                      ? plain.call(peer, method, request, timeout)
-                      : CompletableFuture.failedFuture(failure));
+          .exceptionallyCompose(failure ->
+              isUnknownMethod(failure)
+                  ? plain.call(peer, method, request, timeout)
+                  : CompletableFuture.failedFuture(failure));
     };
   }
 
@@ -106,14 +104,13 @@ public final class FingerprintExchange {
   }
 
   private CompletableFuture<ByteString> noteBuild(PeerId peer, CompletableFuture<ByteString> call) {
-    return call.whenComplete(
-        (response, failure) -> {
-          if (failure != null && isUnknownMethod(failure)) {
-            olderBuilds.put(peer, time.nanos());
-          } else {
-            olderBuilds.remove(peer);
-          }
-        });
+    return call.whenComplete((response, failure) -> {
+      if (failure != null && isUnknownMethod(failure)) {
+        olderBuilds.put(peer, time.nanos());
+      } else {
+        olderBuilds.remove(peer);
+      }
+    });
   }
 
   private static boolean isUnknownMethod(Throwable failure) {

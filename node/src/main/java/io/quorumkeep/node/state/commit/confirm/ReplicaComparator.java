@@ -134,11 +134,10 @@ public final class ReplicaComparator implements Confirmations {
       return CompletableFuture.completedFuture(null);
     }
     CompletableFuture<Boolean> released = new CompletableFuture<>();
-    scheduler.execute(
-        () -> {
-          wantedIndex = Math.max(wantedIndex, index);
-          enqueue(index, () -> released.complete(true), () -> released.complete(false));
-        });
+    scheduler.execute(() -> {
+      wantedIndex = Math.max(wantedIndex, index);
+      enqueue(index, () -> released.complete(true), () -> released.complete(false));
+    });
     return released.thenAcceptAsync(
         isConfirmed -> {
           if (!isConfirmed) {
@@ -168,37 +167,34 @@ public final class ReplicaComparator implements Confirmations {
 
   /** A snapshot says nothing about what the replaced state computed, so held results fail. */
   void loaded(AppliedState state) {
-    scheduler.execute(
-        () -> {
-          held.failAll();
-          history.clear();
-          differing.clear();
-          confirmed = AppliedState.NONE;
-          wantedIndex = state.index();
-          askedIndex = -1;
-        });
+    scheduler.execute(() -> {
+      held.failAll();
+      history.clear();
+      differing.clear();
+      confirmed = AppliedState.NONE;
+      wantedIndex = state.index();
+      askedIndex = -1;
+    });
     applied(state);
   }
 
   void applied(AppliedState state) {
     latest = state.fingerprint();
-    scheduler.execute(
-        () -> {
-          history.add(state);
-          proceed();
-        });
+    scheduler.execute(() -> {
+      history.add(state);
+      proceed();
+    });
   }
 
   /** Holds the outcomes of one of this node's batches. The actions run on the scheduler. */
   void hold(long index, Runnable release, Runnable fail) {
-    scheduler.execute(
-        () -> {
-          // A follower need not ask: the response to its batch has the leader's fingerprint.
-          if (isRunning() && (status().isLeader() || !differing.isEmpty())) {
-            wantedIndex = Math.max(wantedIndex, index);
-          }
-          enqueue(index, release, fail);
-        });
+    scheduler.execute(() -> {
+      // A follower need not ask: the response to its batch has the leader's fingerprint.
+      if (isRunning() && (status().isLeader() || !differing.isEmpty())) {
+        wantedIndex = Math.max(wantedIndex, index);
+      }
+      enqueue(index, release, fail);
+    });
   }
 
   private void enqueue(long index, Runnable release, Runnable fail) {
@@ -321,19 +317,17 @@ public final class ReplicaComparator implements Confirmations {
     var unused =
         exchange
             .compare(peers().channel(), voter, history.latest().fingerprint())
-            .whenComplete(
-                (theirs, failure) ->
-                    scheduler.execute(
-                        () -> {
-                          ended.run();
-                          if (failure == null) {
-                            responded(voter, theirs);
-                          } else {
-                            LOG.debug("{} did not send its fingerprint", voter, failure);
-                            demote(voter);
-                          }
-                          proceed();
-                        }));
+            .whenComplete((theirs, failure) ->
+                scheduler.execute(() -> {
+                  ended.run();
+                  if (failure == null) {
+                    responded(voter, theirs);
+                  } else {
+                    LOG.debug("{} did not send its fingerprint", voter, failure);
+                    demote(voter);
+                  }
+                  proceed();
+                }));
   }
 
   private void responded(PeerId voter, Fingerprint theirs) {

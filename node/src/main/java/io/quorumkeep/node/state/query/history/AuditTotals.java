@@ -20,15 +20,14 @@ public record AuditTotals(AuditScanPage page, List<AuditSum> sums) {
     Map<SumKind, AuditSum> found = new LinkedHashMap<>();
     long[] bytes = {0};
     AuditScanPage page =
-        walk.apply(
-            sum -> {
-              if (wanted.test(sum)) {
-                SumKind kind = sum.kind();
-                bytes[0] += found.containsKey(kind) ? 0 : kind.identity().length;
-                found.merge(kind, sum.as(kind), AuditSum::plus);
-              }
-              return found.size() < limits.recipients() && bytes[0] < MAX_BYTES;
-            });
+        walk.apply(sum -> {
+          if (wanted.test(sum)) {
+            SumKind kind = sum.kind();
+            bytes[0] += found.containsKey(kind) ? 0 : kind.identity().length;
+            found.merge(kind, sum.as(kind), AuditSum::plus);
+          }
+          return found.size() < limits.recipients() && bytes[0] < MAX_BYTES;
+        });
     return new AuditTotals(page, List.copyOf(found.values()));
   }
 }

@@ -179,10 +179,9 @@ public record GrantDryRun(
       HistoricalKey atFirst = timelines.before(name, sum.first().sequence());
       HistoricalKey atLast = timelines.before(name, sum.lastSequence());
       return Stream.of(change.before(), change.after())
-          .allMatch(
-              grants ->
-                  first.isAllowed(grants, atFirst, sum.firstTime())
-                      == first.isAllowed(grants, atLast, sum.lastTime()));
+          .allMatch(grants ->
+              first.isAllowed(grants, atFirst, sum.firstTime())
+                  == first.isAllowed(grants, atLast, sum.lastTime()));
     }
 
     private static boolean isUniform(Conditions conditions, AuditSum sum) {

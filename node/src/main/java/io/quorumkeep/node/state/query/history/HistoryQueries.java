@@ -142,11 +142,10 @@ public final class HistoryQueries {
   /** What happened to a key, in order. */
   public CompletableFuture<Answer<List<KeyEventHistory.Recorded>>> events(
       KeyName name, KeyEventHistory.Position after, int limit) {
-    return inView(
-        rows ->
-            new StateReader(rows).key(name) == null
-                ? Answer.refused(KEY_NOT_FOUND)
-                : Answer.of(KeyEventHistory.list(new HistoryReader(rows), name, after, limit)));
+    return inView(rows ->
+        new StateReader(rows).key(name) == null
+            ? Answer.refused(KEY_NOT_FOUND)
+            : Answer.of(KeyEventHistory.list(new HistoryReader(rows), name, after, limit)));
   }
 
   /**
@@ -187,22 +186,21 @@ public final class HistoryQueries {
    */
   public CompletableFuture<Answer<Past<KeyUseSummary>>> uses(
       KeyName name, Instant since, @Nullable Instant until, Range range) {
-    return inView(
-        rows -> {
-          StateReader state = new StateReader(rows);
-          Key key = state.key(name);
-          if (key == null) {
-            return Answer.refused(KEY_NOT_FOUND);
-          }
-          long last = state.cluster().auditHead().sequence();
-          if (range.end() > last) {
-            return Past.complaint("the audit trail ends with record " + last);
-          }
-          Instant start = since.isAfter(key.createdAt()) ? since : key.createdAt();
-          TrailWalk walk = walk(rows, start, until, name.toString(), TrailWalk.Mode.DAILY);
-          return Past.of(
-              KeyUseSummary.read(walk, name.toString(), range.next() > 0 ? range : walk.period()));
-        });
+    return inView(rows -> {
+      StateReader state = new StateReader(rows);
+      Key key = state.key(name);
+      if (key == null) {
+        return Answer.refused(KEY_NOT_FOUND);
+      }
+      long last = state.cluster().auditHead().sequence();
+      if (range.end() > last) {
+        return Past.complaint("the audit trail ends with record " + last);
+      }
+      Instant start = since.isAfter(key.createdAt()) ? since : key.createdAt();
+      TrailWalk walk = walk(rows, start, until, name.toString(), TrailWalk.Mode.DAILY);
+      return Past.of(
+          KeyUseSummary.read(walk, name.toString(), range.next() > 0 ? range : walk.period()));
+    });
   }
 
   private TrailWalk walk(
@@ -217,15 +215,14 @@ public final class HistoryQueries {
   /** The uses, reads and refusals of a period, page by page. */
   public CompletableFuture<Answer<Past<AuditTotals>>> totals(
       @Nullable Instant since, @Nullable Instant until, Predicate<AuditSum> wanted, Range range) {
-    return inView(
-        rows -> {
-          TrailWalk walk = walk(rows, since, until, null, TrailWalk.Mode.TOTALS);
-          return totals(
-              rows,
-              range,
-              wanted,
-              visitor -> walk.read(range.next() > 0 ? range : walk.period(), visitor));
-        });
+    return inView(rows -> {
+      TrailWalk walk = walk(rows, since, until, null, TrailWalk.Mode.TOTALS);
+      return totals(
+          rows,
+          range,
+          wanted,
+          visitor -> walk.read(range.next() > 0 ? range : walk.period(), visitor));
+    });
   }
 
   private Answer<Past<AuditTotals>> totals(
@@ -242,15 +239,14 @@ public final class HistoryQueries {
   /** The releases and leases of a key or a version, page by page. */
   public CompletableFuture<Answer<Past<AuditTotals>>> receipts(
       KeyVersionName name, Predicate<AuditSum> wanted, Range range) {
-    return inView(
-        rows ->
-            new StateReader(rows).key(name.key()) == null
-                ? Answer.refused(KEY_NOT_FOUND)
-                : totals(
-                    rows,
-                    range,
-                    wanted,
-                    visitor -> new ReceiptWalk(rows, limits, name).read(range, visitor)));
+    return inView(rows ->
+        new StateReader(rows).key(name.key()) == null
+            ? Answer.refused(KEY_NOT_FOUND)
+            : totals(
+                rows,
+                range,
+                wanted,
+                visitor -> new ReceiptWalk(rows, limits, name).read(range, visitor)));
   }
 
   /** Who received a version, page by page. */
@@ -364,27 +360,24 @@ public final class HistoryQueries {
       Duration period,
       Range range,
       List<Long> counts) {
-    return inView(
-        rows -> {
-          StateReader state = new StateReader(rows);
-          ChangeSimulator simulator = new ChangeSimulator(rows, visibility);
-          for (ParsedRequest.Change change : changes) {
-            Rejection rejection = simulator.simulate(change).rejection();
-            if (rejection != null) {
-              return Answer.refused(rejection);
-            }
-          }
-          GrantDryRun.Change changed =
-              GrantDryRun.Change.between(
-                  withoutCaller(visibility.grants()),
-                  withoutCaller(simulator.grants()),
-                  visibility);
-          long last = state.cluster().auditHead().sequence();
-          Instant since = state.cluster().logTime().minus(period);
-          TrailWalk walk = walk(rows, since, null, null, TrailWalk.Mode.RECORDS);
-          Range left = range.next() > 0 ? range : walk.period();
-          return resume(changed, range, last, counts, () -> RefusedUses.read(walk, changed, left));
-        });
+    return inView(rows -> {
+      StateReader state = new StateReader(rows);
+      ChangeSimulator simulator = new ChangeSimulator(rows, visibility);
+      for (ParsedRequest.Change change : changes) {
+        Rejection rejection = simulator.simulate(change).rejection();
+        if (rejection != null) {
+          return Answer.refused(rejection);
+        }
+      }
+      GrantDryRun.Change changed =
+          GrantDryRun.Change.between(
+              withoutCaller(visibility.grants()), withoutCaller(simulator.grants()), visibility);
+      long last = state.cluster().auditHead().sequence();
+      Instant since = state.cluster().logTime().minus(period);
+      TrailWalk walk = walk(rows, since, null, null, TrailWalk.Mode.RECORDS);
+      Range left = range.next() > 0 ? range : walk.period();
+      return resume(changed, range, last, counts, () -> RefusedUses.read(walk, changed, left));
+    });
   }
 
   private static GrantSet withoutCaller(GrantSet grants) {

@@ -169,12 +169,11 @@ final class TrailWalk {
     List<Day> usable =
         days.stream()
             .dropWhile(day -> day.last() < next)
-            .takeWhile(
-                day ->
-                    day.first() >= next
-                        && day.first() <= left.end()
-                        && isClosed(day)
-                        && prefersSums(day))
+            .takeWhile(day ->
+                day.first() >= next
+                    && day.first() <= left.end()
+                    && isClosed(day)
+                    && prefersSums(day))
             .limit(question.mode() == Mode.TOTALS ? Long.MAX_VALUE : 1)
             .toList();
     return usable.isEmpty() || usable.get(0).first() > next ? List.of() : usable;
@@ -228,13 +227,12 @@ final class TrailWalk {
     for (Day day : summed) {
       sums.sums(day.number(), question.key(), HEX.parseHex(left.place()), slice);
       withoutKey(day)
-          .forEach(
-              who ->
-                  gaps.add(
-                      "On some days, "
-                          + who
-                          + " used more keys than the sums tell"
-                          + " apart, and may have used this one."));
+          .forEach(who ->
+              gaps.add(
+                  "On some days, "
+                      + who
+                      + " used more keys than the sums tell"
+                      + " apart, and may have used this one."));
       if (day.firstMs() < sinceMs) {
         startMs = day.number() * AuditSumRows.DAY_MS;
       }

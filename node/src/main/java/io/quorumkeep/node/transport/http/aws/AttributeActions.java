@@ -166,16 +166,15 @@ final class AttributeActions {
   private static CompletableFuture<HttpApiResponse> rotate(KmsCall call) {
     KmsKeyIdentifier name = call.key(KEY);
     return call.readKey(name.resource())
-        .thenCompose(
-            key -> {
-              call.requireEnabled(key);
-              checkRotates(key);
-              return call.use(
-                  key.getName(),
-                  RotateKeyRequest.newBuilder().setName(key.getName()),
-                  AwsError.VALIDATION,
-                  (out, answer) -> out.text(KEY, name.in(call.region())));
-            });
+        .thenCompose(key -> {
+          call.requireEnabled(key);
+          checkRotates(key);
+          return call.use(
+              key.getName(),
+              RotateKeyRequest.newBuilder().setName(key.getName()),
+              AwsError.VALIDATION,
+              (out, answer) -> out.text(KEY, name.in(call.region())));
+        });
   }
 
   /** This protocol names no versions, so only a ciphertext finds its own after a rotation. */
@@ -207,10 +206,9 @@ final class AttributeActions {
                 "Rotations",
                 page.getEventsList().stream()
                     .filter(event -> event.getType().equals("ROTATED"))
-                    .filter(
-                        event ->
-                            event.getDetailsList().stream()
-                                .noneMatch(detail -> detail.getName().equals("imported_version")))
+                    .filter(event ->
+                        event.getDetailsList().stream()
+                            .noneMatch(detail -> detail.getName().equals("imported_version")))
                     .toList(),
                 page.getNextPageToken(),
                 event -> String.format(Locale.ROOT, "%010d", event.getVersion()),
@@ -268,19 +266,18 @@ final class AttributeActions {
       KmsCall call, String field, Consumer<Key.Builder> change, int attempts) {
     CompletableFuture<HttpApiResponse> edited =
         call.readKey(call.key(KEY).resource())
-            .thenCompose(
-                key -> {
-                  call.requireNotPending(key);
-                  Key.Builder changed = key.toBuilder();
-                  change.accept(changed);
-                  var descriptor = Key.getDescriptor().findFieldByName(field);
-                  Key.Builder only =
-                      Key.newBuilder()
-                          .setName(key.getName())
-                          .setEtag(key.getEtag())
-                          .setField(descriptor, changed.build().getField(descriptor));
-                  return call.read(update(only, field), KmsCall::done);
-                });
+            .thenCompose(key -> {
+              call.requireNotPending(key);
+              Key.Builder changed = key.toBuilder();
+              change.accept(changed);
+              var descriptor = Key.getDescriptor().findFieldByName(field);
+              Key.Builder only =
+                  Key.newBuilder()
+                      .setName(key.getName())
+                      .setEtag(key.getEtag())
+                      .setField(descriptor, changed.build().getField(descriptor));
+              return call.read(update(only, field), KmsCall::done);
+            });
     return attempts == 1
         ? edited
         : KmsCall.recover(

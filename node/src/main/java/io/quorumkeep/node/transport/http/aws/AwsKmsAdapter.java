@@ -36,12 +36,10 @@ public final class AwsKmsAdapter extends AwsAdapter {
     }
     SigV4Request signed = signature(call, "kms");
     return signer(call, signed)
-        .thenCompose(
-            who ->
-                actions.answer(
-                    call.header(TARGET),
-                    new KmsCall(
-                        call, who, account, signed.region(), JsonValue.parse(call.body()))));
+        .thenCompose(who ->
+            actions.answer(
+                call.header(TARGET),
+                new KmsCall(call, who, account, signed.region(), JsonValue.parse(call.body()))));
   }
 
   @Override

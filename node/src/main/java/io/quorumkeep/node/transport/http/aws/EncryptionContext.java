@@ -31,25 +31,23 @@ final class EncryptionContext {
     SortedMap<byte[], byte[]> sorted = new TreeMap<>(Arrays::compareUnsigned);
     context
         .fields()
-        .forEach(
-            (name, value) -> {
-              // Half of a surrogate pair would become a question mark.
-              if (value.kind() != JsonValue.Kind.TEXT
-                  || !StandardCharsets.UTF_8.newEncoder().canEncode(name)) {
-                throw context.refusal("must have strings as its keys and values");
-              }
-              sorted.put(name.getBytes(StandardCharsets.UTF_8), value.utf8());
-            });
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    sorted.forEach(
-        (name, value) -> {
-          if (out.size() > 0) {
-            out.write(',');
+        .forEach((name, value) -> {
+          // Half of a surrogate pair would become a question mark.
+          if (value.kind() != JsonValue.Kind.TEXT
+              || !StandardCharsets.UTF_8.newEncoder().canEncode(name)) {
+            throw context.refusal("must have strings as its keys and values");
           }
-          write(out, name, true);
-          out.write('=');
-          write(out, value, false);
+          sorted.put(name.getBytes(StandardCharsets.UTF_8), value.utf8());
         });
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    sorted.forEach((name, value) -> {
+      if (out.size() > 0) {
+        out.write(',');
+      }
+      write(out, name, true);
+      out.write('=');
+      write(out, value, false);
+    });
     return UnsafeByteOperations.unsafeWrap(out.toByteArray());
   }
 

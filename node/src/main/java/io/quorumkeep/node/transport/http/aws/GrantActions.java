@@ -90,19 +90,18 @@ final class GrantActions {
 
   private static CompletableFuture<HttpApiResponse> create(KmsCall call) {
     return call.readKey(call.key(KEY).resource())
-        .thenCompose(
-            key -> {
-              call.requireEnabled(key);
-              CreateGrantRequest.Builder grant = grant(call, key.getName());
-              String id = grant.getGrantId();
-              // A name makes the request idempotent. The ID then depends on the content alone.
-              return KmsCall.recover(
-                      call.read(grant, KmsCall::done),
-                      ErrorCatalog.GRANT_ALREADY_EXISTS,
-                      exists -> CompletableFuture.completedFuture(KmsCall.done(exists)))
-                  .thenApply(
-                      done -> KmsCall.answer(200, out -> out.text(ID, id).text("GrantToken", id)));
-            });
+        .thenCompose(key -> {
+          call.requireEnabled(key);
+          CreateGrantRequest.Builder grant = grant(call, key.getName());
+          String id = grant.getGrantId();
+          // A name makes the request idempotent. The ID then depends on the content alone.
+          return KmsCall.recover(
+                  call.read(grant, KmsCall::done),
+                  ErrorCatalog.GRANT_ALREADY_EXISTS,
+                  exists -> CompletableFuture.completedFuture(KmsCall.done(exists)))
+              .thenApply(
+                  done -> KmsCall.answer(200, out -> out.text(ID, id).text("GrantToken", id)));
+        });
   }
 
   private static CreateGrantRequest.Builder grant(KmsCall call, String key) {
@@ -142,15 +141,14 @@ final class GrantActions {
   private static List<Permission> permissions(JsonValue operations) {
     Set<String> left = new TreeSet<>(operations.list().stream().map(JsonValue::text).toList());
     List<Permission> permissions = new ArrayList<>();
-    OPERATIONS.forEach(
-        (permission, together) -> {
-          if (left.containsAll(together)) {
-            permissions.add(permission);
-            together.forEach(left::remove);
-          } else if (!Collections.disjoint(left, together)) {
-            throw unsupported("one permission covers " + together + ": list all of them");
-          }
-        });
+    OPERATIONS.forEach((permission, together) -> {
+      if (left.containsAll(together)) {
+        permissions.add(permission);
+        together.forEach(left::remove);
+      } else if (!Collections.disjoint(left, together)) {
+        throw unsupported("one permission covers " + together + ": list all of them");
+      }
+    });
     if (!left.isEmpty()) {
       throw unsupported("no permission allows just " + AwsError.shown(left.iterator().next()));
     }
@@ -186,26 +184,24 @@ final class GrantActions {
     ListGrantsRequest.Builder request =
         ListGrantsRequest.newBuilder().setPageSize(Slice.SCANNED).setPageToken(slice.pageToken());
     return call.readKey(key.resource())
-        .thenCompose(
-            exists ->
-                call.ask(
-                    request,
-                    (JsonOutput out, ListGrantsResponse page) ->
-                        slice.write(
-                            out,
-                            "Grants",
-                            page.getGrantsList().stream()
-                                .filter(grant -> id(grant).startsWith(prefix))
-                                .filter(grant -> grant.getResource().equals(key.resource()))
-                                .filter(grant -> grant.getEffect() == Effect.EFFECT_ALLOW)
-                                .filter(grant -> id.isEmpty() || id.equals(id(grant)))
-                                .filter(
-                                    grant ->
-                                        grantee.isEmpty() || grantee.equals(grant.getPrincipal()))
-                                .toList(),
-                            page.getNextPageToken(),
-                            GrantActions::id,
-                            (each, grant) -> describe(each, grant, key))));
+        .thenCompose(exists ->
+            call.ask(
+                request,
+                (JsonOutput out, ListGrantsResponse page) ->
+                    slice.write(
+                        out,
+                        "Grants",
+                        page.getGrantsList().stream()
+                            .filter(grant -> id(grant).startsWith(prefix))
+                            .filter(grant -> grant.getResource().equals(key.resource()))
+                            .filter(grant -> grant.getEffect() == Effect.EFFECT_ALLOW)
+                            .filter(grant -> id.isEmpty() || id.equals(id(grant)))
+                            .filter(
+                                grant -> grantee.isEmpty() || grantee.equals(grant.getPrincipal()))
+                            .toList(),
+                        page.getNextPageToken(),
+                        GrantActions::id,
+                        (each, grant) -> describe(each, grant, key))));
   }
 
   private static void describe(JsonOutput out, Grant grant, KmsKeyIdentifier key) {

@@ -71,20 +71,19 @@ final class ImportActions {
 
   private static CompletableFuture<GetKeyResponse> readPendingKey(KmsCall call) {
     return call.getKey(call.key(KEY).resource())
-        .thenApply(
-            found -> {
-              Key key = found.getKey();
-              call.requireNotPending(key);
-              if (!key.getTraits().getExternal()) {
-                throw AwsError.UNSUPPORTED_OPERATION.because(
-                    "the key's origin is AWS_KMS; create a key with the Origin EXTERNAL");
-              }
-              if (!isPendingImport(key) || key.getWaitingVersion() > 1) {
-                throw AwsError.INVALID_STATE.because(
-                    "the key already has its material; import other material into a new key");
-              }
-              return found;
-            });
+        .thenApply(found -> {
+          Key key = found.getKey();
+          call.requireNotPending(key);
+          if (!key.getTraits().getExternal()) {
+            throw AwsError.UNSUPPORTED_OPERATION.because(
+                "the key's origin is AWS_KMS; create a key with the Origin EXTERNAL");
+          }
+          if (!isPendingImport(key) || key.getWaitingVersion() > 1) {
+            throw AwsError.INVALID_STATE.because(
+                "the key already has its material; import other material into a new key");
+          }
+          return found;
+        });
   }
 
   private static CompletableFuture<HttpApiResponse> parameters(KmsCall call) {
@@ -111,17 +110,16 @@ final class ImportActions {
     ByteString token = ByteString.copyFromUtf8(name.resource() + " " + call.requestId());
     return readPendingKey(call)
         .thenCompose(pending -> call.read(create, CreateKeyResponse::getKey))
-        .thenCompose(
-            wrapping ->
-                call.ask(
-                    GetPublicKeyRequest.newBuilder().setName(wrapping.getName()),
-                    (JsonOutput out, GetPublicKeyResponse answer) ->
-                        out.text(KEY, name.arn())
-                            .base64(TOKEN, token)
-                            .base64("PublicKey", answer.getPublicKey())
-                            .number(
-                                "ParametersValidTo",
-                                wrapping.getCreateTime().getSeconds() + VALIDITY.getSeconds())));
+        .thenCompose(wrapping ->
+            call.ask(
+                GetPublicKeyRequest.newBuilder().setName(wrapping.getName()),
+                (JsonOutput out, GetPublicKeyResponse answer) ->
+                    out.text(KEY, name.arn())
+                        .base64(TOKEN, token)
+                        .base64("PublicKey", answer.getPublicKey())
+                        .number(
+                            "ParametersValidTo",
+                            wrapping.getCreateTime().getSeconds() + VALIDITY.getSeconds())));
   }
 
   private static CompletableFuture<HttpApiResponse> importMaterial(KmsCall call) {

@@ -207,13 +207,12 @@ final class KeyActions {
                     call.readKey(name),
                     ErrorCatalog.PERMISSION_DENIED,
                     denied -> CompletableFuture.failedFuture(refused))
-                .thenApply(
-                    key -> {
-                      if (key.getState() != wanted) {
-                        throw refused;
-                      }
-                      return KmsCall.done(key);
-                    }));
+                .thenApply(key -> {
+                  if (key.getState() != wanted) {
+                    throw refused;
+                  }
+                  return KmsCall.done(key);
+                }));
   }
 
   private static CompletableFuture<HttpApiResponse> scheduleDeletion(KmsCall call) {
@@ -242,15 +241,13 @@ final class KeyActions {
             CancelDestructionRequest.newBuilder().setName(name.resource()),
             CancelDestructionResponse::getKey);
     return KmsCall.orNotFound(canceled, name)
-        .thenCompose(
-            key ->
-                !state(key).equals("Enabled")
-                    ? CompletableFuture.completedFuture(done)
-                    : KmsCall.recover(
-                        call.read(
-                            SuspendKeyRequest.newBuilder().setName(key.getName()),
-                            suspended -> done),
-                        ErrorCatalog.PERMISSION_DENIED,
-                        denied -> CompletableFuture.completedFuture(done)));
+        .thenCompose(key ->
+            !state(key).equals("Enabled")
+                ? CompletableFuture.completedFuture(done)
+                : KmsCall.recover(
+                    call.read(
+                        SuspendKeyRequest.newBuilder().setName(key.getName()), suspended -> done),
+                    ErrorCatalog.PERMISSION_DENIED,
+                    denied -> CompletableFuture.completedFuture(done)));
   }
 }

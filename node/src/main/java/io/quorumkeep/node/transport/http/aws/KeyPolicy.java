@@ -106,18 +106,17 @@ record KeyPolicy(String id, String statementId) {
 
   String json(KmsCall call) {
     byte[] json =
-        JsonOutput.object(
-            out ->
-                unlessEmpty(out.text("Version", VERSION), "Id", id)
-                    .list(
-                        "Statement",
-                        List.of(statementId),
-                        (statement, sid) ->
-                            unlessEmpty(statement, "Sid", sid)
-                                .text("Effect", "Allow")
-                                .object("Principal", who -> who.text("AWS", root(call)))
-                                .text("Action", "kms:*")
-                                .text("Resource", "*")));
+        JsonOutput.object(out ->
+            unlessEmpty(out.text("Version", VERSION), "Id", id)
+                .list(
+                    "Statement",
+                    List.of(statementId),
+                    (statement, sid) ->
+                        unlessEmpty(statement, "Sid", sid)
+                            .text("Effect", "Allow")
+                            .object("Principal", who -> who.text("AWS", root(call)))
+                            .text("Action", "kms:*")
+                            .text("Resource", "*")));
     return new String(json, StandardCharsets.UTF_8);
   }
 

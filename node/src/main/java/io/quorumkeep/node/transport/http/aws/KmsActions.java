@@ -48,13 +48,12 @@ final class KmsActions {
     }
     call.parameters()
         .fields()
-        .forEach(
-            (name, value) -> {
-              if (!action.parameters().contains(name) && !changesNothing(name, value)) {
-                throw AwsError.UNSUPPORTED_OPERATION.because(
-                    AwsError.shown(name) + " is not supported; omit it");
-              }
-            });
+        .forEach((name, value) -> {
+          if (!action.parameters().contains(name) && !changesNothing(name, value)) {
+            throw AwsError.UNSUPPORTED_OPERATION.because(
+                AwsError.shown(name) + " is not supported; omit it");
+          }
+        });
     return action.answer().apply(call);
   }
 

@@ -65,23 +65,21 @@ record KmsCall(
       CompletableFuture<T> asked,
       ErrorCatalog reason,
       Function<ApiException, CompletableFuture<T>> instead) {
-    return asked.exceptionallyCompose(
-        failure ->
-            CompletionExceptions.unwrap(failure) instanceof ApiException refused
-                    && refused.error() == reason
-                ? instead.apply(refused)
-                : CompletableFuture.failedFuture(failure));
+    return asked.exceptionallyCompose(failure ->
+        CompletionExceptions.unwrap(failure) instanceof ApiException refused
+                && refused.error() == reason
+            ? instead.apply(refused)
+            : CompletableFuture.failedFuture(failure));
   }
 
   /** Replaces a refusal of the gateway. */
   static <T> CompletableFuture<T> translate(
       CompletableFuture<T> asked, Function<ApiException, RuntimeException> instead) {
-    return asked.exceptionallyCompose(
-        failure ->
-            CompletableFuture.failedFuture(
-                CompletionExceptions.unwrap(failure) instanceof ApiException refused
-                    ? instead.apply(refused)
-                    : failure));
+    return asked.exceptionallyCompose(failure ->
+        CompletableFuture.failedFuture(
+            CompletionExceptions.unwrap(failure) instanceof ApiException refused
+                ? instead.apply(refused)
+                : failure));
   }
 
   static boolean isUuid(String text) {
@@ -223,12 +221,11 @@ record KmsCall(
   CompletableFuture<Boolean> unlessPending(String name, Consumer<Key> check) {
     return recover(
         readKey(name)
-            .thenApply(
-                key -> {
-                  requireNotPending(key);
-                  check.accept(key);
-                  return true;
-                }),
+            .thenApply(key -> {
+              requireNotPending(key);
+              check.accept(key);
+              return true;
+            }),
         ErrorCatalog.PERMISSION_DENIED,
         denied -> CompletableFuture.completedFuture(false));
   }

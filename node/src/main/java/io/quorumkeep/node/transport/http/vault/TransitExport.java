@@ -70,9 +70,8 @@ final class TransitExport {
   private CompletableFuture<HttpApiResponse> exportVersions(List<Integer> numbers) {
     if (part.equals(PUBLIC)) {
       ComputeRequest.Builder request = ComputeRequest.newBuilder();
-      numbers.forEach(
-          number ->
-              request.addItemsBuilder().getGetPublicKeyBuilder().setName(call.versionName(number)));
+      numbers.forEach(number ->
+          request.addItemsBuilder().getGetPublicKeyBuilder().setName(call.versionName(number)));
       return call.ask(
           request.build(),
           (ComputeResponse answer) ->
@@ -85,12 +84,8 @@ final class TransitExport {
     }
     boolean isMacSecret = part.equals(HMAC) && key.getTraits().getMacSecret();
     BatchRetrieveKeysRequest.Builder request = BatchRetrieveKeysRequest.newBuilder();
-    numbers.forEach(
-        number ->
-            request
-                .addRequestsBuilder()
-                .setName(call.versionName(number))
-                .setMacSecret(isMacSecret));
+    numbers.forEach(number ->
+        request.addRequestsBuilder().setName(call.versionName(number)).setMacSecret(isMacSecret));
     return call.ask(
         request.build(),
         (BatchRetrieveKeysResponse answer) ->
@@ -148,11 +143,10 @@ final class TransitExport {
           "", "the key has more than " + MAX_VERSIONS + " versions: export one version at a time");
     }
     return call.getKey(newest)
-        .thenCompose(
-            found ->
-                numbersUpTo(
-                    newest - 1 - found.getSkippedVersions(),
-                    Stream.concat(Stream.of(newest), later.stream()).toList()));
+        .thenCompose(found ->
+            numbersUpTo(
+                newest - 1 - found.getSkippedVersions(),
+                Stream.concat(Stream.of(newest), later.stream()).toList()));
   }
 
   /** Vault exports the PEM of ECDSA keys, and only that, without its final line break. */

@@ -42,26 +42,24 @@ final class TransitKeyConfig {
     return liveKey(call)
         .thenCompose(
             key -> requireAvailable(call, key).thenApply(checked -> update(key, call.body())))
-        .thenCompose(
-            update ->
-                update.getUpdateMask().getPathsCount() == 0
-                    ? CompletableFuture.completedFuture(update.getKey())
-                    : call.ask(update, UpdateKeyResponse::getKey))
+        .thenCompose(update ->
+            update.getUpdateMask().getPathsCount() == 0
+                ? CompletableFuture.completedFuture(update.getKey())
+                : call.ask(update, UpdateKeyResponse::getKey))
         .thenCompose(key -> TransitKeyDescription.of(call, key));
   }
 
   private static CompletableFuture<Key> liveKey(TransitCall call) {
     return call.getKey(0)
-        .thenApply(
-            found -> {
-              if (TransitKeyDescription.isDeleted(found.getKey())) {
-                throw HttpRefusal.invalid(
-                    "",
-                    "the key was deleted: \"quorumkeep key keep\" undoes that until it is"
-                        + " destroyed");
-              }
-              return found.getKey();
-            });
+        .thenApply(found -> {
+          if (TransitKeyDescription.isDeleted(found.getKey())) {
+            throw HttpRefusal.invalid(
+                "",
+                "the key was deleted: \"quorumkeep key keep\" undoes that until it is"
+                    + " destroyed");
+          }
+          return found.getKey();
+        });
   }
 
   /** Names only what changes, so that a cluster at a lower feature level takes it. */
@@ -122,23 +120,21 @@ final class TransitKeyConfig {
       return CompletableFuture.completedFuture(null);
     }
     return TransitKeyDescription.minAvailable(call, key)
-        .thenAccept(
-            available -> {
-              if (version < available) {
-                throw asked.refusal(
-                    "must be at least \"" + MIN_AVAILABLE + "\", which is " + available);
-              }
-            });
+        .thenAccept(available -> {
+          if (version < available) {
+            throw asked.refusal(
+                "must be at least \"" + MIN_AVAILABLE + "\", which is " + available);
+          }
+        });
   }
 
   static CompletableFuture<HttpApiResponse> trim(TransitCall call) {
     VaultParameters.requireOnly(call.body(), Set.of(MIN_AVAILABLE));
     return liveKey(call)
-        .thenCompose(
-            key ->
-                TransitKeyDescription.minAvailable(call, key)
-                    .thenCompose(available -> trim(call, key, Math.max(1, available)))
-                    .thenCompose(done -> TransitKeyDescription.of(call, key)));
+        .thenCompose(key ->
+            TransitKeyDescription.minAvailable(call, key)
+                .thenCompose(available -> trim(call, key, Math.max(1, available)))
+                .thenCompose(done -> TransitKeyDescription.of(call, key)));
   }
 
   /** Goes upward, so that the versions that are left have no gap if it stops. */
@@ -165,12 +161,9 @@ final class TransitKeyConfig {
     for (int number = available; number < kept; number++) {
       String name = call.versionName(number);
       done =
-          done.thenCompose(
-              last ->
-                  VaultResponses.recover(
-                      destroy(call, name),
-                      TRIMMED,
-                      () -> CompletableFuture.completedFuture(false)));
+          done.thenCompose(last ->
+              VaultResponses.recover(
+                  destroy(call, name), TRIMMED, () -> CompletableFuture.completedFuture(false)));
     }
     return done;
   }

@@ -94,11 +94,10 @@ final class TransitKeyDescription {
     description.warnings.addAll(List.of(warnings));
     return description
         .describe()
-        .exceptionallyCompose(
-            failure ->
-                VaultResponses.reason(failure).isEmpty()
-                    ? CompletableFuture.failedFuture(failure)
-                    : CompletableFuture.completedFuture(VaultResponses.noContent()));
+        .exceptionallyCompose(failure ->
+            VaultResponses.reason(failure).isEmpty()
+                ? CompletableFuture.failedFuture(failure)
+                : CompletableFuture.completedFuture(VaultResponses.noContent()));
   }
 
   /** The oldest version that is not trimmed, or 0 if none is. Only unusable ones can be. */
@@ -114,11 +113,10 @@ final class TransitKeyDescription {
     // Most keys were never trimmed.
     int probe = low == 1 ? 1 : (low + high) / 2;
     return find(call, probe)
-        .thenCompose(
-            found ->
-                found.values().stream().anyMatch(each -> isAvailable(each.getVersion()))
-                    ? firstAvailable(call, low, probe)
-                    : firstAvailable(call, probe + 1, high));
+        .thenCompose(found ->
+            found.values().stream().anyMatch(each -> isAvailable(each.getVersion()))
+                ? firstAvailable(call, low, probe)
+                : firstAvailable(call, probe + 1, high));
   }
 
   private static boolean isAvailable(KeyVersion version) {
@@ -147,13 +145,12 @@ final class TransitKeyDescription {
                 return found;
               });
     }
-    return all.thenCompose(
-        found -> {
-          int next = before(found);
-          return found.size() < MAX_VERSIONS && next >= oldest && next < newest
-              ? versionsFrom(next, found)
-              : CompletableFuture.completedFuture(found);
-        });
+    return all.thenCompose(found -> {
+      int next = before(found);
+      return found.size() < MAX_VERSIONS && next >= oldest && next < newest
+          ? versionsFrom(next, found)
+          : CompletableFuture.completedFuture(found);
+    });
   }
 
   /** The number of the version before these; 0 if there is none. */
@@ -184,17 +181,16 @@ final class TransitKeyDescription {
               version(each.getKey().toString(), each.getValue().getVersion()), Consumer::andThen);
     }
     boolean isImported = found.values().stream().anyMatch(each -> each.getVersion().getImported());
-    return versions.thenApply(
-        all ->
-            VaultResponses.transit(
-                200,
-                out ->
-                    attributes(
-                        out.text("name", call.keyId())
-                            .object("keys", all)
-                            .number("min_available_version", minAvailable),
-                        isImported),
-                warnings));
+    return versions.thenApply(all ->
+        VaultResponses.transit(
+            200,
+            out ->
+                attributes(
+                    out.text("name", call.keyId())
+                        .object("keys", all)
+                        .number("min_available_version", minAvailable),
+                    isImported),
+            warnings));
   }
 
   private void attributes(JsonOutput out, boolean isImported) {
@@ -253,16 +249,15 @@ final class TransitKeyDescription {
                     .build(),
                 (GetPublicKeyResponse answer) -> type.publicKey(answer.getPublicKey()));
     CompletableFuture<Consumer<JsonOutput>> described =
-        publicKey.thenApply(
-            text -> {
-              Map<String, String> fields = new TreeMap<>();
-              fields.put("certificate_chain", "");
-              fields.put("creation_time", Instant.ofEpochSecond(created).toString());
-              fields.put("hybrid_public_key", "");
-              fields.put("name", type.name().replace("ecdsa-p", "P-"));
-              fields.put("public_key", text);
-              return out -> out.texts(number, fields);
-            });
+        publicKey.thenApply(text -> {
+          Map<String, String> fields = new TreeMap<>();
+          fields.put("certificate_chain", "");
+          fields.put("creation_time", Instant.ofEpochSecond(created).toString());
+          fields.put("hybrid_public_key", "");
+          fields.put("name", type.name().replace("ecdsa-p", "P-"));
+          fields.put("public_key", text);
+          return out -> out.texts(number, fields);
+        });
     return VaultResponses.recover(described, NOT_USABLE, TransitKeyDescription::none);
   }
 

@@ -159,15 +159,14 @@ final class TransitKeyEndpoints {
                   .forEach(names::add);
               return answer.getNextPageToken();
             })
-        .thenCompose(
-            next -> {
-              if (!next.isEmpty()) {
-                return list(call, names, next, page + 1);
-              }
-              return CompletableFuture.completedFuture(
-                  names.isEmpty()
-                      ? VaultResponses.nothingFound()
-                      : VaultResponses.transit(out -> out.texts("keys", names)));
-            });
+        .thenCompose(next -> {
+          if (!next.isEmpty()) {
+            return list(call, names, next, page + 1);
+          }
+          return CompletableFuture.completedFuture(
+              names.isEmpty()
+                  ? VaultResponses.nothingFound()
+                  : VaultResponses.transit(out -> out.texts("keys", names)));
+        });
   }
 }

@@ -146,13 +146,9 @@ public final class VaultAdapter implements ProtocolAdapter {
       String mount = MountPath.mountOf(List.of(path.substring(mounts.length()).split("/", -1)));
       return tokens
           .caller(call)
-          .thenApply(
-              who ->
-                  VaultResponses.data(
-                      out ->
-                          out.text("path", mount + "/")
-                              .text("type", "transit")
-                              .nothing("options")));
+          .thenApply(who ->
+              VaultResponses.data(
+                  out -> out.text("path", mount + "/").text("type", "transit").nothing("options")));
     }
     HttpApiResponse status = VaultSysEndpoints.answer(call, path, isReady.getAsBoolean());
     requireRead(call);

@@ -184,20 +184,18 @@ final class VaultAuthEndpoints {
       Supplier<HttpApiResponse> ifEnded) {
     return call.holderOf(token, authentication)
         .thenCompose(action)
-        .exceptionallyCompose(
-            failure -> {
-              if (CompletionExceptions.unwrap(failure) instanceof AuthenticationException refused) {
-                // A token that is still stored may hold again, so it must not count as revoked.
-                return CompletableFuture.completedFuture(
-                    refused.isProved()
-                        ? VaultResponses.errors(
-                            403, List.of(BAD_TOKEN + ": " + refused.getMessage()))
-                        : ifEnded.get());
-              }
-              return VaultResponses.reason(failure).equals("LOGIN_ENDED")
-                  ? CompletableFuture.completedFuture(badToken())
-                  : CompletableFuture.failedFuture(failure);
-            });
+        .exceptionallyCompose(failure -> {
+          if (CompletionExceptions.unwrap(failure) instanceof AuthenticationException refused) {
+            // A token that is still stored may hold again, so it must not count as revoked.
+            return CompletableFuture.completedFuture(
+                refused.isProved()
+                    ? VaultResponses.errors(403, List.of(BAD_TOKEN + ": " + refused.getMessage()))
+                    : ifEnded.get());
+          }
+          return VaultResponses.reason(failure).equals("LOGIN_ENDED")
+              ? CompletableFuture.completedFuture(badToken())
+              : CompletableFuture.failedFuture(failure);
+        });
   }
 
   private static HttpApiResponse badToken() {

@@ -191,22 +191,19 @@ record VaultMountEndpoints(HttpCall call, CallerIdentity who) {
             .setDeclaredOnly(declaredOnly)
             .build();
     return call.ask(who, request, (ListNamespacesResponse found) -> found)
-        .thenCompose(
-            found -> {
-              found.getNamespacesList().stream()
-                  .filter(VaultMountEndpoints::isMount)
-                  .forEach(mounts::add);
-              if (!found.getNextPageToken().isEmpty()) {
-                return list(mounts, found.getNextPageToken(), page + 1, declaredOnly);
-              }
-              Consumer<JsonOutput> all =
-                  out ->
-                      mounts.forEach(
-                          each -> out.object(pathOf(each), mount -> describe(mount, each)));
-              return CompletableFuture.completedFuture(
-                  VaultResponses.dataAlsoAtTop(
-                      all, declaredOnly ? List.of(ONLY_DECLARED) : List.of()));
-            });
+        .thenCompose(found -> {
+          found.getNamespacesList().stream()
+              .filter(VaultMountEndpoints::isMount)
+              .forEach(mounts::add);
+          if (!found.getNextPageToken().isEmpty()) {
+            return list(mounts, found.getNextPageToken(), page + 1, declaredOnly);
+          }
+          Consumer<JsonOutput> all =
+              out ->
+                  mounts.forEach(each -> out.object(pathOf(each), mount -> describe(mount, each)));
+          return CompletableFuture.completedFuture(
+              VaultResponses.dataAlsoAtTop(all, declaredOnly ? List.of(ONLY_DECLARED) : List.of()));
+        });
   }
 
   private static void describe(JsonOutput out, Namespace namespace) {

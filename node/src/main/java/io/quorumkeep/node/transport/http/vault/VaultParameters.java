@@ -57,14 +57,12 @@ final class VaultParameters {
   static void requireOnly(JsonValue object, Set<String> known, Set<String> knownToo) {
     object
         .fields()
-        .forEach(
-            (name, value) -> {
-              boolean isKnown =
-                  known.contains(name) || knownToo.contains(name) || name.equals("name");
-              if (!isKnown && isSet(value)) {
-                throw value.refusal(REFUSED.getOrDefault(name, "is not supported here: omit it"));
-              }
-            });
+        .forEach((name, value) -> {
+          boolean isKnown = known.contains(name) || knownToo.contains(name) || name.equals("name");
+          if (!isKnown && isSet(value)) {
+            throw value.refusal(REFUSED.getOrDefault(name, "is not supported here: omit it"));
+          }
+        });
   }
 
   /**

@@ -191,10 +191,9 @@ final class VaultResponses {
   /** Goes on in another way if the gateway refuses for one of these reasons. */
   static <T> CompletableFuture<T> recover(
       CompletableFuture<T> asked, Set<String> reasons, Supplier<CompletableFuture<T>> instead) {
-    return asked.exceptionallyCompose(
-        failure ->
-            reasons.contains(reason(failure))
-                ? instead.get()
-                : CompletableFuture.failedFuture(failure));
+    return asked.exceptionallyCompose(failure ->
+        reasons.contains(reason(failure))
+            ? instead.get()
+            : CompletableFuture.failedFuture(failure));
   }
 }

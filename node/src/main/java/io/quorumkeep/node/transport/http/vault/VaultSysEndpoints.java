@@ -27,20 +27,18 @@ final class VaultSysEndpoints {
       case "health" ->
           json(
               healthCode(call, isReady),
-              common.andThen(
-                  out ->
-                      out.flag("standby", false)
-                          .flag("performance_standby", false)
-                          .number("server_time_utc", Instant.now().getEpochSecond())));
+              common.andThen(out ->
+                  out.flag("standby", false)
+                      .flag("performance_standby", false)
+                      .number("server_time_utc", Instant.now().getEpochSecond())));
       case "seal-status" ->
           json(
               200,
-              common.andThen(
-                  out ->
-                      out.text("type", "quorumkeep")
-                          .number("t", 0)
-                          .number("n", 0)
-                          .number("progress", 0)));
+              common.andThen(out ->
+                  out.text("type", "quorumkeep")
+                      .number("t", 0)
+                      .number("n", 0)
+                      .number("progress", 0)));
       case "init" -> json(200, out -> out.flag("initialized", true));
       // Every node serves every request, so there is no leader that a client has to find.
       case "leader" ->

@@ -22,32 +22,29 @@ final class AttributeOperations {
     List<String> wanted =
         references(call.payload()).stream().map(codec::nameOf).distinct().toList();
     return call.describe(call.id())
-        .thenApply(
-            object -> {
-              List<KmipAttribute> all = shown(call, object);
-              List<Ttlv> values = new ArrayList<>();
-              for (String name :
-                  wanted.isEmpty()
-                      ? all.stream().map(KmipAttribute::name).distinct().toList()
-                      : wanted) {
-                List<KmipAttribute> named = named(all, name);
-                for (int i = 0; i < named.size(); i++) {
-                  values.add(codec.write(named.get(i), i));
-                }
-              }
-              return withId(
-                  object,
-                  codec.isTagged() ? List.of(Ttlv.structure(Tag.ATTRIBUTES, values)) : values);
-            });
+        .thenApply(object -> {
+          List<KmipAttribute> all = shown(call, object);
+          List<Ttlv> values = new ArrayList<>();
+          for (String name :
+              wanted.isEmpty()
+                  ? all.stream().map(KmipAttribute::name).distinct().toList()
+                  : wanted) {
+            List<KmipAttribute> named = named(all, name);
+            for (int i = 0; i < named.size(); i++) {
+              values.add(codec.write(named.get(i), i));
+            }
+          }
+          return withId(
+              object, codec.isTagged() ? List.of(Ttlv.structure(Tag.ATTRIBUTES, values)) : values);
+        });
   }
 
   static CompletableFuture<Ttlv> list(KmipCall call) {
     return call.describe(call.id())
-        .thenApply(
-            object ->
-                withId(
-                    object,
-                    shown(call, object).stream().map(call.codec()::reference).distinct().toList()));
+        .thenApply(object ->
+            withId(
+                object,
+                shown(call, object).stream().map(call.codec()::reference).distinct().toList()));
   }
 
   private static List<Ttlv> references(Ttlv payload) {

@@ -33,13 +33,12 @@ final class CreationOperations {
       throw ResultReason.INVALID_FIELD.because("Create makes only symmetric keys");
     }
     return NewAttributes.read(call, Tag.TEMPLATE_ATTRIBUTE, Tag.ATTRIBUTES)
-        .thenCompose(
-            given -> {
-              KeyType key = keyType(given, /* isPair= */ false);
-              CreateKeyRequest.Builder request = request(call, key, given, List.of());
-              addGenerated(request, key, given, /* isPublic= */ false);
-              return send(call, request, () -> ByteString.EMPTY);
-            })
+        .thenCompose(given -> {
+          KeyType key = keyType(given, /* isPair= */ false);
+          CreateKeyRequest.Builder request = request(call, key, given, List.of());
+          addGenerated(request, key, given, /* isPublic= */ false);
+          return send(call, request, () -> ByteString.EMPTY);
+        })
         .thenApply(id -> KmipCall.response(type.encode(), id.encode()));
   }
 
@@ -47,23 +46,19 @@ final class CreationOperations {
     CompletableFuture<List<KmipAttribute>> common =
         NewAttributes.read(call, Tag.COMMON_TEMPLATE_ATTRIBUTE, Tag.COMMON_ATTRIBUTES);
     return half(call, common, Tag.PRIVATE_KEY_TEMPLATE_ATTRIBUTE, Tag.PRIVATE_KEY_ATTRIBUTES)
-        .thenCompose(
-            ofPrivate ->
-                half(call, common, Tag.PUBLIC_KEY_TEMPLATE_ATTRIBUTE, Tag.PUBLIC_KEY_ATTRIBUTES)
-                    .thenCompose(ofPublic -> createPair(call, ofPrivate, ofPublic)))
-        .thenApply(
-            id ->
-                KmipCall.response(
-                    id.encode().as(Tag.PRIVATE_KEY_UNIQUE_IDENTIFIER),
-                    id.otherHalf().encode().as(Tag.PUBLIC_KEY_UNIQUE_IDENTIFIER)));
+        .thenCompose(ofPrivate ->
+            half(call, common, Tag.PUBLIC_KEY_TEMPLATE_ATTRIBUTE, Tag.PUBLIC_KEY_ATTRIBUTES)
+                .thenCompose(ofPublic -> createPair(call, ofPrivate, ofPublic)))
+        .thenApply(id ->
+            KmipCall.response(
+                id.encode().as(Tag.PRIVATE_KEY_UNIQUE_IDENTIFIER),
+                id.otherHalf().encode().as(Tag.PUBLIC_KEY_UNIQUE_IDENTIFIER)));
   }
 
   private static CompletableFuture<List<KmipAttribute>> half(
       KmipCall call, CompletableFuture<List<KmipAttribute>> common, Tag older, Tag newer) {
-    return common.thenCompose(
-        shared ->
-            NewAttributes.read(call, older, newer)
-                .thenApply(own -> KmipAttribute.merge(shared, own)));
+    return common.thenCompose(shared ->
+        NewAttributes.read(call, older, newer).thenApply(own -> KmipAttribute.merge(shared, own)));
   }
 
   private static CompletableFuture<ObjectId> createPair(
@@ -85,17 +80,16 @@ final class CreationOperations {
             .only(List.of(Tag.OBJECT_TYPE, Tag.TEMPLATE_ATTRIBUTE, Tag.ATTRIBUTES, type.tag()));
     RegisteredObject object = new RegisteredObject(type, payload.require(type.tag()), call.codec());
     return NewAttributes.read(call, Tag.TEMPLATE_ATTRIBUTE, Tag.ATTRIBUTES)
-        .thenCompose(
-            given -> {
-              List<KmipAttribute> all = NewAttributes.consistent(given, object.attributes());
-              KeyType key = object.keyType();
-              CreateKeyRequest.Builder request = request(call, key, all, List.of());
-              add(request, key, all, /* isPublic= */ false);
-              if (key == null) {
-                request.addAttributes(object.shape().stored(false));
-              }
-              return send(call, request, object::material);
-            })
+        .thenCompose(given -> {
+          List<KmipAttribute> all = NewAttributes.consistent(given, object.attributes());
+          KeyType key = object.keyType();
+          CreateKeyRequest.Builder request = request(call, key, all, List.of());
+          add(request, key, all, /* isPublic= */ false);
+          if (key == null) {
+            request.addAttributes(object.shape().stored(false));
+          }
+          return send(call, request, object::material);
+        })
         .thenApply(id -> KmipCall.response(id.encode()));
   }
 
@@ -209,26 +203,23 @@ final class CreationOperations {
   static CompletableFuture<Ttlv> rekey(KmipCall call) {
     ObjectId id = call.id();
     return NewAttributes.read(call, Tag.TEMPLATE_ATTRIBUTE, Tag.ATTRIBUTES)
-        .thenCompose(
-            given ->
-                call.describe(id)
-                    .thenCompose(
-                        old ->
-                            call.<RotateKeyResponse>ask(
-                                RotateKeyRequest.newBuilder()
-                                    .setName(id.keyName().toString())
-                                    .addAllAttributes(inherited(call, old, given))
-                                    .build())))
-        .thenApply(
-            rotated -> {
-              if (rotated.getKey().hasWaitingVersion()) {
-                // The Names lead to the old version until the new one is off-site.
-                call.withholdOutcome();
-              }
-              ObjectId next = id.withVersion(ManagedObject.newestVersion(rotated.getKey()));
-              call.leave(next);
-              return KmipCall.response(next.encode());
-            });
+        .thenCompose(given ->
+            call.describe(id)
+                .thenCompose(old ->
+                    call.<RotateKeyResponse>ask(
+                        RotateKeyRequest.newBuilder()
+                            .setName(id.keyName().toString())
+                            .addAllAttributes(inherited(call, old, given))
+                            .build())))
+        .thenApply(rotated -> {
+          if (rotated.getKey().hasWaitingVersion()) {
+            // The Names lead to the old version until the new one is off-site.
+            call.withholdOutcome();
+          }
+          ObjectId next = id.withVersion(ManagedObject.newestVersion(rotated.getKey()));
+          call.leave(next);
+          return KmipCall.response(next.encode());
+        });
   }
 
   private static List<Attribute> inherited(
@@ -250,11 +241,10 @@ final class CreationOperations {
       }
     }
     List<KmipAttribute> kept = new ArrayList<>(old.stored());
-    kept.removeIf(
-        each ->
-            each.is(StandardAttribute.FRESH)
-                || each.is(StandardAttribute.ORIGINAL_CREATION_DATE)
-                || each.is(StandardAttribute.CRYPTOGRAPHIC_LENGTH));
+    kept.removeIf(each ->
+        each.is(StandardAttribute.FRESH)
+            || each.is(StandardAttribute.ORIGINAL_CREATION_DATE)
+            || each.is(StandardAttribute.CRYPTOGRAPHIC_LENGTH));
     List<KmipAttribute> shifted =
         call.payload().read(Tag.OFFSET, offset -> shifted(old, offset), List.of());
     List<KmipAttribute> all =
@@ -276,14 +266,13 @@ final class CreationOperations {
     List<KmipAttribute> dates =
         old.stored().stream()
             .filter(attribute -> attribute.access() == StandardAttribute.Access.SCHEDULE)
-            .map(
-                date ->
-                    new KmipAttribute(
-                        date.name(),
-                        Ttlv.number(
-                            Tag.ATTRIBUTE_VALUE,
-                            Ttlv.Type.DATE_TIME,
-                            date.value().asTime().getEpochSecond() + shift)))
+            .map(date ->
+                new KmipAttribute(
+                    date.name(),
+                    Ttlv.number(
+                        Tag.ATTRIBUTE_VALUE,
+                        Ttlv.Type.DATE_TIME,
+                        date.value().asTime().getEpochSecond() + shift)))
             .toList();
     return KmipAttribute.merge(
         dates,

@@ -60,27 +60,26 @@ record CryptoParameters(ManagedObject object, KeyType type, Ttlv fields, Protoco
    */
   static CompletableFuture<CryptoParameters> of(KmipCall call, KeyUseKind kind) {
     return call.describe(call.id())
-        .thenApply(
-            object -> {
-              KeyType type = object.keyType();
-              if (type == null || !isRightHalf(object, type, kind)) {
-                throw ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK.because(
-                    type == null
-                        ? "the cluster only stores this object, and does not compute with it"
-                        : "this operation is for the other half of the key pair");
-              }
-              if (!Feature.KMIP_LIFECYCLE.isEnabledAt(call.session().gateway().featureLevel())) {
-                requireUsable(object, kind);
-              }
-              Ttlv stored =
-                  object.read(
-                      StandardAttribute.CRYPTOGRAPHIC_PARAMETERS,
-                      Function.identity(),
-                      Ttlv.structure(Tag.CRYPTOGRAPHIC_PARAMETERS));
-              Ttlv fields =
-                  call.payload().read(Tag.CRYPTOGRAPHIC_PARAMETERS, Function.identity(), stored);
-              return new CryptoParameters(object, type, fields.only(KNOWN), call.version());
-            });
+        .thenApply(object -> {
+          KeyType type = object.keyType();
+          if (type == null || !isRightHalf(object, type, kind)) {
+            throw ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK.because(
+                type == null
+                    ? "the cluster only stores this object, and does not compute with it"
+                    : "this operation is for the other half of the key pair");
+          }
+          if (!Feature.KMIP_LIFECYCLE.isEnabledAt(call.session().gateway().featureLevel())) {
+            requireUsable(object, kind);
+          }
+          Ttlv stored =
+              object.read(
+                  StandardAttribute.CRYPTOGRAPHIC_PARAMETERS,
+                  Function.identity(),
+                  Ttlv.structure(Tag.CRYPTOGRAPHIC_PARAMETERS));
+          Ttlv fields =
+              call.payload().read(Tag.CRYPTOGRAPHIC_PARAMETERS, Function.identity(), stored);
+          return new CryptoParameters(object, type, fields.only(KNOWN), call.version());
+        });
   }
 
   /** The log is told only the version, and not which half of it a client named. */

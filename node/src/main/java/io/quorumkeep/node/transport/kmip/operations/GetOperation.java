@@ -31,15 +31,14 @@ final class GetOperation {
     }
     return objectOf(
             call, call.id(), call.payload().read(Tag.KEY_FORMAT_TYPE, Ttlv::asEnumeration, 0))
-        .thenApply(
-            response -> {
-              if (wrapType == NOT_WRAPPED && isWrapped(response)) {
-                response.wipe();
-                throw ResultReason.FEATURE_NOT_SUPPORTED.because(
-                    "the object was registered wrapped, and the cluster does not unwrap it");
-              }
-              return response;
-            });
+        .thenApply(response -> {
+          if (wrapType == NOT_WRAPPED && isWrapped(response)) {
+            response.wipe();
+            throw ResultReason.FEATURE_NOT_SUPPORTED.because(
+                "the object was registered wrapped, and the cluster does not unwrap it");
+          }
+          return response;
+        });
   }
 
   private static boolean isWrapped(Ttlv item) {
@@ -95,17 +94,16 @@ final class GetOperation {
       return CompletableFuture.failedFuture(failure);
     }
     return call.describe(id)
-        .handle(
-            (object, unreadable) -> {
-              if (unreadable == null && object.state().isDestroyed()) {
-                throw object.state().forbids("it cannot be retrieved");
-              }
-              if (unreadable == null
-                  && error == ErrorCatalog.KEY_NOT_EXPORTABLE
-                  && object.read(StandardAttribute.SENSITIVE, Ttlv::asBoolean, false)) {
-                throw ResultReason.SENSITIVE.because(error + ": the object is Sensitive");
-              }
-              throw new CompletionException(CompletionExceptions.unwrap(failure));
-            });
+        .handle((object, unreadable) -> {
+          if (unreadable == null && object.state().isDestroyed()) {
+            throw object.state().forbids("it cannot be retrieved");
+          }
+          if (unreadable == null
+              && error == ErrorCatalog.KEY_NOT_EXPORTABLE
+              && object.read(StandardAttribute.SENSITIVE, Ttlv::asBoolean, false)) {
+            throw ResultReason.SENSITIVE.because(error + ": the object is Sensitive");
+          }
+          throw new CompletionException(CompletionExceptions.unwrap(failure));
+        });
   }
 }

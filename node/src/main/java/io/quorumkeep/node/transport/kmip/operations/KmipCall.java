@@ -210,15 +210,14 @@ final class KmipCall {
   /** Reads an object. */
   CompletableFuture<ManagedObject> describe(ObjectId id) {
     return this.<GetKeyResponse>ask(GetKeyRequest.newBuilder().setName(id.versionName()).build())
-        .thenApply(
-            found -> {
-              if (!ManagedObject.exists(id, found.getKey())) {
-                throw ResultReason.OBJECT_NOT_FOUND.because(
-                    "KMIP has no object for this identifier, whose key is "
-                        + found.getKey().getAlgorithm());
-              }
-              return new ManagedObject(id, found);
-            });
+        .thenApply(found -> {
+          if (!ManagedObject.exists(id, found.getKey())) {
+            throw ResultReason.OBJECT_NOT_FOUND.because(
+                "KMIP has no object for this identifier, whose key is "
+                    + found.getKey().getAlgorithm());
+          }
+          return new ManagedObject(id, found);
+        });
   }
 
   /** Reads an object and changes it by its etag, again while others change its key in between. */
@@ -226,11 +225,10 @@ final class KmipCall {
       ObjectId id, Function<ManagedObject, CompletableFuture<Ttlv>> change) {
     return describe(id)
         .thenCompose(change)
-        .exceptionallyCompose(
-            failure ->
-                KmipErrors.causeOf(failure) == ErrorCatalog.ETAG_MISMATCH && hasTimeLeft()
-                    ? change(id, change)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            KmipErrors.causeOf(failure) == ErrorCatalog.ETAG_MISMATCH && hasTimeLeft()
+                ? change(id, change)
+                : CompletableFuture.failedFuture(failure));
   }
 
   /** Within {@link #change}: replaces attributes, and answers with the identifier and more. */

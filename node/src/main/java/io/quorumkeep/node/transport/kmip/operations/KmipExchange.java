@@ -151,11 +151,10 @@ public final class KmipExchange {
                   }
                 },
                 session.thread())
-            .exceptionally(
-                bug -> {
-                  done.completeExceptionally(bug);
-                  return null;
-                });
+            .exceptionally(bug -> {
+              done.completeExceptionally(bug);
+              return null;
+            });
   }
 
   private record Item(Ttlv request, String operation, @Nullable KmipCall call, long began) {}

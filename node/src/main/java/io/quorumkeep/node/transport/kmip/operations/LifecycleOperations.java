@@ -129,19 +129,18 @@ final class LifecycleOperations {
       return send(call, id, request.setEtag(key.getEtag()).build());
     }
     return hasNoOtherObject(call, object, newest)
-        .thenCompose(
-            isLast -> {
-              if (isLast || id.version() < newest) {
-                request.setName(isLast ? key.getName() : id.versionName());
-                return send(call, id, request.setEtag(key.getEtag()).build());
-              }
-              return call.ask(
-                      RotateKeyRequest.newBuilder()
-                          .setName(key.getName())
-                          .setReason("to destroy version " + newest)
-                          .build())
-                  .thenCompose(rotated -> send(call, id, request.build()));
-            });
+        .thenCompose(isLast -> {
+          if (isLast || id.version() < newest) {
+            request.setName(isLast ? key.getName() : id.versionName());
+            return send(call, id, request.setEtag(key.getEtag()).build());
+          }
+          return call.ask(
+                  RotateKeyRequest.newBuilder()
+                      .setName(key.getName())
+                      .setReason("to destroy version " + newest)
+                      .build())
+              .thenCompose(rotated -> send(call, id, request.build()));
+        });
   }
 
   /** Looks at the versions from {@code number} down. It says no if there are too many. */
@@ -154,38 +153,36 @@ final class LifecycleOperations {
         number == object.id().version()
             ? CompletableFuture.completedFuture(object)
             : call.describe(object.id().withVersion(number));
-    return read.thenCompose(
-        other -> {
-          // Such a version was made only to destroy the one before it, and no client was told of
-          // it.
-          boolean isFiller =
-              object.isOfKmip()
-                  && other.version().getAttributesCount() == 0
-                  && other.version().getUseCount() == 0;
-          return number == object.id().version() || other.state().isDestroyed() || isFiller
-              ? hasNoOtherObject(call, object, number - 1 - other.found().getSkippedVersions())
-              : CompletableFuture.completedFuture(false);
-        });
+    return read.thenCompose(other -> {
+      // Such a version was made only to destroy the one before it, and no client was told of
+      // it.
+      boolean isFiller =
+          object.isOfKmip()
+              && other.version().getAttributesCount() == 0
+              && other.version().getUseCount() == 0;
+      return number == object.id().version() || other.state().isDestroyed() || isFiller
+          ? hasNoOtherObject(call, object, number - 1 - other.found().getSkippedVersions())
+          : CompletableFuture.completedFuture(false);
+    });
   }
 
   static CompletableFuture<Ttlv> check(KmipCall call) {
     int mask = call.payload().read(Tag.CRYPTOGRAPHIC_USAGE_MASK, Ttlv::asInteger, 0);
     long lease = call.payload().read(Tag.LEASE_TIME, time -> time.asNumber(Ttlv.Type.INTERVAL), 0L);
     return call.describe(call.id())
-        .thenApply(
-            object -> {
-              if (object.state().isDestroyed()) {
-                throw object.state().forbids("it cannot be used");
-              }
-              if ((object.usageMask() & mask) != mask) {
-                throw ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK.because(
-                    "the Cryptographic Usage Mask does not allow this");
-              }
-              if (lease < 0 || lease > DerivedAttributes.LEASE_SECONDS) {
-                throw ResultReason.PERMISSION_DENIED.because("the object's Lease Time is shorter");
-              }
-              return KmipCall.response(object.id().encode());
-            });
+        .thenApply(object -> {
+          if (object.state().isDestroyed()) {
+            throw object.state().forbids("it cannot be used");
+          }
+          if ((object.usageMask() & mask) != mask) {
+            throw ResultReason.INCOMPATIBLE_CRYPTOGRAPHIC_USAGE_MASK.because(
+                "the Cryptographic Usage Mask does not allow this");
+          }
+          if (lease < 0 || lease > DerivedAttributes.LEASE_SECONDS) {
+            throw ResultReason.PERMISSION_DENIED.because("the object's Lease Time is shorter");
+          }
+          return KmipCall.response(object.id().encode());
+        });
   }
 
   /** Gives an object these attributes, in the place of those with the same tags. */

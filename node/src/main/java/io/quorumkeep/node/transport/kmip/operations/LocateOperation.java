@@ -98,12 +98,11 @@ final class LocateOperation {
     LocateOperation search = new LocateOperation(call, criteria, 0, 1);
     return search
         .run()
-        .thenApply(
-            done ->
-                search.found.stream()
-                    .findFirst()
-                    .orElseThrow(
-                        () -> ResultReason.OBJECT_NOT_FOUND.because("no template has this Name")));
+        .thenApply(done ->
+            search.found.stream()
+                .findFirst()
+                .orElseThrow(
+                    () -> ResultReason.OBJECT_NOT_FOUND.because("no template has this Name")));
   }
 
   /** Some clients put them into a Template-Attribute, as for Create. */
@@ -156,17 +155,16 @@ final class LocateOperation {
   private CompletableFuture<LocateOperation> byIdentifier(String text) {
     return CompletableFuture.completedFuture(text)
         .thenCompose(id -> call.describe(ObjectId.parse(call.session().namespace(), id)))
-        .handle(
-            (object, failure) -> {
-              if (failure == null) {
-                consider(object);
-              } else if (KmipErrors.of(failure).reason() != ResultReason.OBJECT_NOT_FOUND) {
-                throw new CompletionException(CompletionExceptions.unwrap(failure));
-              }
-              needsConfirmation = true;
-              isComplete = true;
-              return this;
-            });
+        .handle((object, failure) -> {
+          if (failure == null) {
+            consider(object);
+          } else if (KmipErrors.of(failure).reason() != ResultReason.OBJECT_NOT_FOUND) {
+            throw new CompletionException(CompletionExceptions.unwrap(failure));
+          }
+          needsConfirmation = true;
+          isComplete = true;
+          return this;
+        });
   }
 
   /** Whether an object can match only by having exactly this among its stored attributes. */
@@ -186,42 +184,38 @@ final class LocateOperation {
 
   private CompletableFuture<LocateOperation> page(FindVersionsRequest request) {
     return call.<FindVersionsResponse>ask(request)
-        .thenCompose(
-            page -> {
-              page.getVersionsList().forEach(version -> consider(version, page.getReadTime()));
-              needsConfirmation |=
-                  page.getVersionsCount() > 0
-                      && criteria.stream().anyMatch(each -> each.is(StandardAttribute.NAME));
-              isComplete = page.getNextPageToken().isEmpty();
-              if (isComplete
-                  && request.getAttributesCount() == 0
-                  && !request.getWithoutAttributes()) {
-                return amongOtherKeys(request);
-              }
-              if (isComplete || found.size() == wanted) {
-                return CompletableFuture.completedFuture(this);
-              }
-              if (!call.hasTimeLeft()) {
-                throw ResultReason.SERVER_LIMIT_EXCEEDED.because(
-                    "the search timed out; add a Name, an Object Group or a custom attribute");
-              }
-              return page(
-                  request.toBuilder()
-                      .setPageSize(LATER_PAGES)
-                      .setPageToken(page.getNextPageToken())
-                      .build());
-            });
+        .thenCompose(page -> {
+          page.getVersionsList().forEach(version -> consider(version, page.getReadTime()));
+          needsConfirmation |=
+              page.getVersionsCount() > 0
+                  && criteria.stream().anyMatch(each -> each.is(StandardAttribute.NAME));
+          isComplete = page.getNextPageToken().isEmpty();
+          if (isComplete && request.getAttributesCount() == 0 && !request.getWithoutAttributes()) {
+            return amongOtherKeys(request);
+          }
+          if (isComplete || found.size() == wanted) {
+            return CompletableFuture.completedFuture(this);
+          }
+          if (!call.hasTimeLeft()) {
+            throw ResultReason.SERVER_LIMIT_EXCEEDED.because(
+                "the search timed out; add a Name, an Object Group or a custom attribute");
+          }
+          return page(
+              request.toBuilder()
+                  .setPageSize(LATER_PAGES)
+                  .setPageToken(page.getNextPageToken())
+                  .build());
+        });
   }
 
   /** The keys of other APIs have derived attributes too. Below level 17 no search finds them. */
   private CompletableFuture<LocateOperation> amongOtherKeys(FindVersionsRequest request) {
     return page(request.toBuilder().setWithoutAttributes(true).clearPageToken().build())
-        .exceptionallyCompose(
-            failure ->
-                CompletionExceptions.unwrap(failure) instanceof ApiException refused
-                        && refused.error() == ErrorCatalog.FEATURE_NOT_ENABLED
-                    ? CompletableFuture.completedFuture(this)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            CompletionExceptions.unwrap(failure) instanceof ApiException refused
+                    && refused.error() == ErrorCatalog.FEATURE_NOT_ENABLED
+                ? CompletableFuture.completedFuture(this)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private void consider(FoundVersion version, Timestamp readTime) {

@@ -51,11 +51,10 @@ final class NewAttributes {
         List.of(KmipAttribute.of(name), KmipAttribute.of(ObjectType.TEMPLATE.encode()));
     return LocateOperation.first(call, wanted)
         .thenCompose(id -> GetOperation.objectOf(call, id, 0))
-        .thenApply(
-            response ->
-                settable(call.codec().readAll(response.require(Tag.TEMPLATE))).stream()
-                    .filter(each -> !each.is(StandardAttribute.NAME))
-                    .toList());
+        .thenApply(response ->
+            settable(call.codec().readAll(response.require(Tag.TEMPLATE))).stream()
+                .filter(each -> !each.is(StandardAttribute.NAME))
+                .toList());
   }
 
   private static List<KmipAttribute> settable(List<KmipAttribute> attributes) {

@@ -84,12 +84,11 @@ final class ServerOperations {
       throw ResultReason.INVALID_FIELD.because("Log Message must be one line of at most 1 KiB");
     }
     return recorded(call, List.of())
-        .thenApply(
-            response -> {
-              LOG.info(
-                  "KMIP client {} says: {}", call.session().origin().principal(), message.asText());
-              return response;
-            });
+        .thenApply(response -> {
+          LOG.info(
+              "KMIP client {} says: {}", call.session().origin().principal(), message.asText());
+          return response;
+        });
   }
 
   /** Test cases mark their beginning and end with this. It changes nothing. */

@@ -28,39 +28,36 @@ final class SignatureOperations {
 
   static CompletableFuture<Ttlv> sign(KmipCall call) {
     return CryptoParameters.of(call, KeyUseKind.SIGN)
-        .thenCompose(
-            parameters -> {
-              ObjectId id = parameters.id();
-              SignRequest.Builder request =
-                  SignRequest.newBuilder()
-                      .setName(id.keyName().toString())
-                      .setKeyVersion(id.version())
-                      .addAllSchemes(parameters.signatureSchemes());
-              if (!parameters.hasUsualSalt()) {
-                throw CryptoParameters.unsupported("Salt Length must be that of the digest");
-              }
-              setInput(call, request::setMessage, request::setDigest);
-              return call.<SignResponse>ask(request.build())
-                  .thenApply(
-                      signed ->
-                          KmipCall.response(
-                              id.encode(), Ttlv.bytes(Tag.SIGNATURE_DATA, signed.getSignature())));
-            });
+        .thenCompose(parameters -> {
+          ObjectId id = parameters.id();
+          SignRequest.Builder request =
+              SignRequest.newBuilder()
+                  .setName(id.keyName().toString())
+                  .setKeyVersion(id.version())
+                  .addAllSchemes(parameters.signatureSchemes());
+          if (!parameters.hasUsualSalt()) {
+            throw CryptoParameters.unsupported("Salt Length must be that of the digest");
+          }
+          setInput(call, request::setMessage, request::setDigest);
+          return call.<SignResponse>ask(request.build())
+              .thenApply(signed ->
+                  KmipCall.response(
+                      id.encode(), Ttlv.bytes(Tag.SIGNATURE_DATA, signed.getSignature())));
+        });
   }
 
   static CompletableFuture<Ttlv> verifySignature(KmipCall call) {
     return CryptoParameters.of(call, KeyUseKind.VERIFY)
-        .thenCompose(
-            parameters -> {
-              VerifyRequest.Builder request =
-                  VerifyRequest.newBuilder()
-                      .setName(parameters.id().versionName())
-                      .addAllSchemes(parameters.signatureSchemes())
-                      .setAnySaltLength(!parameters.hasUsualSalt())
-                      .setSignature(call.payload().require(Tag.SIGNATURE_DATA).asBytes());
-              setInput(call, request::setMessage, request::setDigest);
-              return validity(call, parameters.id(), request.build());
-            });
+        .thenCompose(parameters -> {
+          VerifyRequest.Builder request =
+              VerifyRequest.newBuilder()
+                  .setName(parameters.id().versionName())
+                  .addAllSchemes(parameters.signatureSchemes())
+                  .setAnySaltLength(!parameters.hasUsualSalt())
+                  .setSignature(call.payload().require(Tag.SIGNATURE_DATA).asBytes());
+          setInput(call, request::setMessage, request::setDigest);
+          return validity(call, parameters.id(), request.build());
+        });
   }
 
   private static void setInput(
@@ -77,48 +74,44 @@ final class SignatureOperations {
 
   static CompletableFuture<Ttlv> mac(KmipCall call) {
     return CryptoParameters.of(call, KeyUseKind.GENERATE_MAC)
-        .thenCompose(
-            parameters -> {
-              ObjectId id = parameters.id();
-              return call.<GenerateMacResponse>ask(
-                      GenerateMacRequest.newBuilder()
-                          .setName(id.keyName().toString())
-                          .setKeyVersion(id.version())
-                          .addAllSchemes(parameters.macSchemes())
-                          .setData(call.payload().require(Tag.DATA).asBytes())
-                          .build())
-                  .thenApply(
-                      made ->
-                          KmipCall.response(id.encode(), Ttlv.bytes(Tag.MAC_DATA, made.getMac())));
-            });
+        .thenCompose(parameters -> {
+          ObjectId id = parameters.id();
+          return call.<GenerateMacResponse>ask(
+                  GenerateMacRequest.newBuilder()
+                      .setName(id.keyName().toString())
+                      .setKeyVersion(id.version())
+                      .addAllSchemes(parameters.macSchemes())
+                      .setData(call.payload().require(Tag.DATA).asBytes())
+                      .build())
+              .thenApply(
+                  made -> KmipCall.response(id.encode(), Ttlv.bytes(Tag.MAC_DATA, made.getMac())));
+        });
   }
 
   static CompletableFuture<Ttlv> verifyMac(KmipCall call) {
     return CryptoParameters.of(call, KeyUseKind.VERIFY_MAC)
-        .thenCompose(
-            parameters ->
-                validity(
-                    call,
-                    parameters.id(),
-                    VerifyMacRequest.newBuilder()
-                        .setName(parameters.id().versionName())
-                        .addAllSchemes(parameters.macSchemes())
-                        .setData(call.payload().require(Tag.DATA).asBytes())
-                        .setMac(call.payload().require(Tag.MAC_DATA).asBytes())
-                        .build()));
+        .thenCompose(parameters ->
+            validity(
+                call,
+                parameters.id(),
+                VerifyMacRequest.newBuilder()
+                    .setName(parameters.id().versionName())
+                    .addAllSchemes(parameters.macSchemes())
+                    .setData(call.payload().require(Tag.DATA).asBytes())
+                    .setMac(call.payload().require(Tag.MAC_DATA).asBytes())
+                    .build()));
   }
 
   /** In KMIP, a forgery is a result and not an error. The cluster has recorded it by then. */
   private static CompletableFuture<Ttlv> validity(KmipCall call, ObjectId id, Message request) {
     return call.ask(request)
-        .handle(
-            (verified, failure) -> {
-              if (failure != null && KmipErrors.causeOf(failure) != ErrorCatalog.INPUT_REFUSED) {
-                throw new CompletionException(CompletionExceptions.unwrap(failure));
-              }
-              return KmipCall.response(
-                  id.encode(),
-                  Ttlv.enumeration(Tag.VALIDITY_INDICATOR, failure == null ? VALID : INVALID));
-            });
+        .handle((verified, failure) -> {
+          if (failure != null && KmipErrors.causeOf(failure) != ErrorCatalog.INPUT_REFUSED) {
+            throw new CompletionException(CompletionExceptions.unwrap(failure));
+          }
+          return KmipCall.response(
+              id.encode(),
+              Ttlv.enumeration(Tag.VALIDITY_INDICATOR, failure == null ? VALID : INVALID));
+        });
   }
 }

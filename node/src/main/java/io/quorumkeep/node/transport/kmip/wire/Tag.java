@@ -164,11 +164,10 @@ public enum Tag {
     this.number = STANDARD + offset;
     this.label =
         Stream.of(name().split("_", -1))
-            .map(
-                word ->
-                    word.length() <= 2
-                        ? word
-                        : word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+            .map(word ->
+                word.length() <= 2
+                    ? word
+                    : word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
             .collect(Collectors.joining(" "));
   }
 

@@ -22,14 +22,13 @@ class TopicEndSearchTest {
     List<Integer> order = List.of(0, 1, 2, 1, 2, 3, 4, 2);
     try (MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none")) {
       consumer.updateBeginningOffsets(Map.of(PARTITION, 0L));
-      consumer.schedulePollTask(
-          () -> {
-            for (int i = 0; i < order.size(); i++) {
-              consumer.addRecord(
-                  new ConsumerRecord<>(
-                      "audit", 0, i, new byte[0], trail.exported(1).get(order.get(i)).json()));
-            }
-          });
+      consumer.schedulePollTask(() -> {
+        for (int i = 0; i < order.size(); i++) {
+          consumer.addRecord(
+              new ConsumerRecord<>(
+                  "audit", 0, i, new byte[0], trail.exported(1).get(order.get(i)).json()));
+        }
+      });
 
       assertThat(new TopicEndSearch(consumer, PARTITION, AuditTrail.CHAIN).find(8))
           .isEqualTo(new TopicEnd(trail.head(), 8, 0));
@@ -42,14 +41,12 @@ class TopicEndSearchTest {
     trail.append(5);
     try (MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none")) {
       consumer.updateBeginningOffsets(Map.of(PARTITION, 0L));
-      consumer.schedulePollTask(
-          () -> {
-            for (ExportedRecord record : trail.exported(1)) {
-              long offset = record.head().sequence() - 1;
-              consumer.addRecord(
-                  new ConsumerRecord<>("audit", 0, offset, new byte[0], record.json()));
-            }
-          });
+      consumer.schedulePollTask(() -> {
+        for (ExportedRecord record : trail.exported(1)) {
+          long offset = record.head().sequence() - 1;
+          consumer.addRecord(new ConsumerRecord<>("audit", 0, offset, new byte[0], record.json()));
+        }
+      });
 
       TopicEnd end = new TopicEndSearch(consumer, PARTITION, AuditTrail.CHAIN).find(7);
 

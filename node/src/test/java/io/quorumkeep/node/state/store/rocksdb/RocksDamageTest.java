@@ -268,17 +268,16 @@ class RocksDamageTest {
     Files.move(database, root.resolve("moved-away"));
     try {
       Awaitility.await()
-          .until(
-              () -> {
-                try {
-                  for (int n = 2; n < 200; n++) {
-                    StoreLoad.write(store, n);
-                  }
-                  return false;
-                } catch (StoreException e) {
-                  return true;
-                }
-              });
+          .until(() -> {
+            try {
+              for (int n = 2; n < 200; n++) {
+                StoreLoad.write(store, n);
+              }
+              return false;
+            } catch (StoreException e) {
+              return true;
+            }
+          });
 
       assertThatThrownBy(() -> store.get(Table.CLUSTER, new byte[1]))
           .isInstanceOf(StoreException.class)

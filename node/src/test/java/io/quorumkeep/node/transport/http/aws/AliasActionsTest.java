@@ -172,20 +172,18 @@ class AliasActionsTest {
                 origin, Patience.LIMIT, ListNamespacesRequest.getDefaultInstance(), answer -> true);
     List<CompletableFuture<Boolean>> asked =
         keys.stream()
-            .map(
-                key ->
-                    SetAliasRequest.newBuilder()
-                        .setParent("namespaces/pay")
-                        .setAliasId("race")
-                        .setKeyId(key)
-                        .build())
-            .map(
-                request ->
-                    plane
-                        .node()
-                        .gateway()
-                        .answer(origin, Patience.LIMIT, request, answer -> true)
-                        .exceptionally(refused -> false))
+            .map(key ->
+                SetAliasRequest.newBuilder()
+                    .setParent("namespaces/pay")
+                    .setAliasId("race")
+                    .setKeyId(key)
+                    .build())
+            .map(request ->
+                plane
+                    .node()
+                    .gateway()
+                    .answer(origin, Patience.LIMIT, request, answer -> true)
+                    .exceptionally(refused -> false))
             .toList();
     plane.node().releaseLog();
 

@@ -198,10 +198,9 @@ class ImportActionsTest {
                     .setName(name)
                     .setPlaintext(ByteString.copyFromUtf8("hi")),
                 RetrieveKeyRequest.newBuilder().setName(name)))
-        .allSatisfy(
-            use ->
-                assertThatThrownBy(() -> admin.asAdmin(use))
-                    .hasMessageContaining("no material has been imported"));
+        .allSatisfy(use ->
+            assertThatThrownBy(() -> admin.asAdmin(use))
+                .hasMessageContaining("no material has been imported"));
     assertThat(
             List.of(
                 create.setKeyId("rotating").setRotationPolicy(daily),
@@ -209,10 +208,9 @@ class ImportActionsTest {
                 UpdateKeyRequest.newBuilder()
                     .setKey(Key.newBuilder().setName(name).setRotationPolicy(daily))
                     .setUpdateMask(FieldMask.newBuilder().addPaths("rotation_policy"))))
-        .allSatisfy(
-            change ->
-                assertThatThrownBy(() -> admin.asAdmin(change))
-                    .hasMessageContaining("rotates only with imported material"));
+        .allSatisfy(change ->
+            assertThatThrownBy(() -> admin.asAdmin(change))
+                .hasMessageContaining("rotates only with imported material"));
   }
 
   /** A backup that is two years old skips more than a million numbers. */

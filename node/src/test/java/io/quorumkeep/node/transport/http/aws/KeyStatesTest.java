@@ -51,11 +51,10 @@ class KeyStatesTest {
         admin.ask("ScheduleKeyDeletion", KEY, key);
         Key pending = read(admin, key);
 
-        CHANGES.forEach(
-            (action, body) ->
-                assertThat(admin.refusal(action, body, key))
-                    .as("%s after %s", action, before)
-                    .isEqualTo("KMSInvalidStateException"));
+        CHANGES.forEach((action, body) ->
+            assertThat(admin.refusal(action, body, key))
+                .as("%s after %s", action, before)
+                .isEqualTo("KMSInvalidStateException"));
 
         assertThat(read(admin, key)).isEqualTo(pending);
       }

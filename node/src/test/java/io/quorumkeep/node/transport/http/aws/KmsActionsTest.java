@@ -313,9 +313,8 @@ class KmsActionsTest {
               Stream.of(AwsKeyUsage.values())
                   .flatMap(usage -> spec.algorithms(spec.kind(), usage).stream()))
           .isNotEmpty()
-          .allSatisfy(
-              name ->
-                  assertThat(schemes).containsAnyElementsOf(AwsAlgorithm.valueOf(name).schemes()));
+          .allSatisfy(name ->
+              assertThat(schemes).containsAnyElementsOf(AwsAlgorithm.valueOf(name).schemes()));
     }
     assertThat(SchemeRegistry.all().stream().map(Scheme::name))
         .containsAll(

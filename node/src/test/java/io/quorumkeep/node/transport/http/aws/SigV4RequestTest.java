@@ -138,13 +138,12 @@ class SigV4RequestTest {
             RequestFailure.SHUTTING_DOWN, "503 ServiceUnavailableException",
             RequestFailure.OVERLOADED, "429 ThrottlingException");
     try {
-      expected.forEach(
-          (failure, error) -> {
-            plane.node().refuse(failure);
-            HttpResponse<String> answer = admin.send(admin.signed("GenerateRandom", RANDOM));
-            assertThat(answer.statusCode() + " " + KmsUser.json(answer).get("__type").asText())
-                .isEqualTo(error);
-          });
+      expected.forEach((failure, error) -> {
+        plane.node().refuse(failure);
+        HttpResponse<String> answer = admin.send(admin.signed("GenerateRandom", RANDOM));
+        assertThat(answer.statusCode() + " " + KmsUser.json(answer).get("__type").asText())
+            .isEqualTo(error);
+      });
     } finally {
       plane.node().refuse(null);
     }

@@ -179,9 +179,8 @@ class ImportedVersionsTest {
     assertThat(
             LongStream.rangeClosed(before + 1, http.node().auditSequence())
                 .mapToObj(sequence -> AuditRows.find(http.node().store(), sequence)))
-        .extracting(
-            (AuditRecord record) ->
-                record.detail("ciphertext_format") + " " + record.detail("operations"))
+        .extracting((AuditRecord record) ->
+            record.detail("ciphertext_format") + " " + record.detail("operations"))
         .containsExactly("vault 2", " ");
   }
 
