@@ -62,6 +62,20 @@ class RatisWorkaroundsTest {
     }
   }
 
+  /** Ratis 3.3.1 refuses this, unless its new file {@code raft-meta.bootstrap} is deleted first. */
+  @Test
+  void givenFounderWithoutALeader_whenItsFirstMembersAreCorrected_thenItStartsWithThose() {
+    try (TestCluster cluster = TestCluster.growing(directory, 2, 3)) {
+      cluster.start("n1");
+      cluster.stop("n1");
+      cluster.listAllAsInitial();
+
+      RatisNode node = (RatisNode) cluster.start("n1");
+
+      assertThat(node.division().getRaftConf().getCurrentPeers()).hasSize(3);
+    }
+  }
+
   /** The cases without the workaround fail once Ratis no longer needs it. */
   @ParameterizedTest
   @CsvSource({"0, true, -1", "2, true, 1", "0, false, 0", "2, false, 2"})
