@@ -51,17 +51,17 @@
     <test.threads>1</test.threads>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <version.grpc>1.86.0</version.grpc>
-    <version.protobuf>4.36.2</version.protobuf>
-    <version.junit>5.14.5</version.junit>
+    <version.protobuf>4.37.1</version.protobuf>
+    <version.junit>6.1.3</version.junit>
     <version.assertj>3.27.7</version.assertj>
     <version.archunit>1.5.1</version.archunit>
     <version.jspecify>1.0.1</version.jspecify>
-    <version.error-prone>2.42.0</version.error-prone>
-    <version.nullaway>0.14.3</version.nullaway>
+    <version.error-prone>2.54.0</version.error-prone>
+    <version.nullaway>0.14.4</version.nullaway>
     <version.async-profiler>4.6</version.async-profiler>
     <version.corretto-crypto>2.5.0</version.corretto-crypto>
-    <version.awaitility>4.4.0</version.awaitility>
-    <version.awssdk>2.59.7</version.awssdk>
+    <version.awaitility>4.4.1</version.awaitility>
+    <version.awssdk>2.61.10</version.awssdk>
     <version.bouncycastle>1.87</version.bouncycastle>
     <version.hdrhistogram>2.2.2</version.hdrhistogram>
     <version.jackson>2.23.1</version.jackson>
@@ -71,9 +71,9 @@
     <version.micrometer>1.18.1</version.micrometer>
     <version.picocli>4.7.7</version.picocli>
     <version.ratis>3.3.0</version.ratis>
-    <version.rocksdb>11.8.1</version.rocksdb>
+    <version.rocksdb>11.14.0</version.rocksdb>
     <version.slf4j>2.0.20</version.slf4j>
-    <version.selenium>4.53.0</version.selenium>
+    <version.selenium>4.55.0</version.selenium>
     <version.tink>1.24.0</version.tink>
     <fail.warn>true</fail.warn>
     <!-- A pattern of further paths that Error Prone leaves out. -->
@@ -113,44 +113,39 @@
       <dependency>
         <groupId>com.azure</groupId>
         <artifactId>azure-sdk-bom</artifactId>
-        <version>1.3.8</version>
+        <version>1.3.10</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.google.auth</groupId>
         <artifactId>google-auth-library-bom</artifactId>
-        <version>1.58.0</version>
+        <version>1.61.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.google.http-client</groupId>
         <artifactId>google-http-client-bom</artifactId>
-        <version>2.2.0</version>
+        <version>2.2.1</version>
         <type>pom</type>
         <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>com.azure</groupId>
-        <artifactId>azure-core-http-jdk-httpclient</artifactId>
-        <version>1.1.4</version>
       </dependency>
       <!-- The libraries of Azure and Google disagree about these four. -->
       <dependency>
         <groupId>com.microsoft.azure</groupId>
         <artifactId>msal4j</artifactId>
-        <version>1.23.1</version>
+        <version>1.26.1</version>
       </dependency>
       <dependency>
         <groupId>net.java.dev.jna</groupId>
         <artifactId>jna</artifactId>
-        <version>5.17.0</version>
+        <version>5.19.1</version>
       </dependency>
       <dependency>
         <groupId>net.java.dev.jna</groupId>
         <artifactId>jna-platform</artifactId>
-        <version>5.17.0</version>
+        <version>5.19.1</version>
       </dependency>
       <dependency>
         <groupId>com.google.j2objc</groupId>
@@ -160,7 +155,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.53.0</version>
+        <version>2.54.0</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
@@ -189,7 +184,7 @@
       <dependency>
         <groupId>io.opentelemetry</groupId>
         <artifactId>opentelemetry-bom</artifactId>
-        <version>1.69.0</version>
+        <version>1.69.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -457,7 +452,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${version.archunit}</version>
       </dependency>
       <dependency>
@@ -491,6 +486,7 @@
     </dependency>
   </dependencies>
   <build>
+    <!-- A plain build must work with the Maven 3.8 of Debian 12, so a plugin stays at its last version for that. -->
     <pluginManagement>
       <plugins>
         <plugin>
@@ -546,15 +542,15 @@
         <plugin>
           <groupId>org.jacoco</groupId>
           <artifactId>jacoco-maven-plugin</artifactId>
-          <version>0.8.15</version>
+          <version>0.8.16</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <!-- Later versions need Maven 3.9, and Debian 12 has 3.8. -->
           <version>3.10.3</version>
           <configuration>
-            <protocVersion>${version.protobuf}</protocVersion>
+            <!-- Generated code refuses an older runtime, and applications of earlier releases may have pinned this one. -->
+            <protocVersion>4.36.2</protocVersion>
             <binaryMavenPlugins>
               <binaryMavenPlugin>
                 <groupId>io.grpc</groupId>
@@ -584,11 +580,21 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.6,)</version>
+                  <version>[3.10,)</version>
+                  <message>The static checks need Maven 3.10 or later. A build without -Dchecks needs only 3.8.6.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
+                  <message>The static checks need JDK 25 or later: set JAVA_HOME. A build without -Dchecks needs only 17.</message>
                 </requireJavaVersion>
+                <!-- A newer compiler accepts libraries that Java 17 cannot load. -->
+                <enforceBytecodeVersion>
+                  <maxJdkVersion>${maven.compiler.release}</maxJdkVersion>
+                  <ignoreClasses>
+                    <!-- It comes with the Kerberos server of the tests, and loads these only on a newer Java. -->
+                    <ignoreClass>org.jline.terminal.impl.ffm.*</ignoreClass>
+                  </ignoreClasses>
+                </enforceBytecodeVersion>
                 <dependencyConvergence/>
                 <banDuplicatePomDependencyVersions/>
                 <requirePluginVersions>
@@ -643,6 +649,7 @@
             <arg>-Xlint:all,-processing,-serial,-classfile</arg>
             <arg>-Xdoclint:reference/private</arg>
             <arg>-XDcompilePolicy=simple</arg>
+            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:.*/target/generated-sources/.*|${ep.excluded} ${ep.nullaway}</arg>
           </compilerArgs>
@@ -705,7 +712,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.8.0</version>
         <configuration>
           <flattenMode>ossrh</flattenMode>
           <outputDirectory>${project.build.directory}</outputDirectory>
@@ -754,7 +761,7 @@
       <plugin>
         <groupId>org.pitest</groupId>
         <artifactId>pitest-maven</artifactId>
-        <version>1.30.1</version>
+        <version>1.30.2</version>
         <configuration>
           <threads>1</threads>
           <targetClasses>${mutants}</targetClasses>
@@ -793,7 +800,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-install-plugin</artifactId>
-            <version>3.1.4</version>
+            <version>3.2.0</version>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>

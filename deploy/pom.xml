@@ -9,7 +9,7 @@
   <artifactId>quorumkeep-deploy</artifactId>
   <description>How the cluster is run: launchers, the Helm chart, alerts and packages; Java only in tests.</description>
   <properties>
-    <version.fabric8>7.9.0</version.fabric8>
+    <version.fabric8>8.0.0</version.fabric8>
   </properties>
   <dependencies>
     <dependency>
@@ -121,7 +121,7 @@
       <plugin>
         <groupId>com.google.cloud.tools</groupId>
         <artifactId>jib-maven-plugin</artifactId>
-        <version>3.5.2</version>
+        <version>3.5.4</version>
         <configuration>
           <!-- deploy/bin/image collects the files, and then calls this plugin. -->
           <from>

@@ -132,7 +132,7 @@
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -175,7 +175,7 @@
                 <artifactItem>
                   <groupId>com.adobe.testing</groupId>
                   <artifactId>s3mock</artifactId>
-                  <version>4.11.0</version>
+                  <version>5.2.0</version>
                   <classifier>exec</classifier>
                 </artifactItem>
               </artifactItems>

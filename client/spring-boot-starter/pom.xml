@@ -11,8 +11,8 @@
   <description>The client, a health indicator, metrics and encrypted JPA attributes for Spring Boot 3 and 4.</description>
   <properties>
     <version.boot3>3.5.16</version.boot3>
-    <version.boot4>4.2.0</version.boot4>
-    <version.hibernate7>7.4.15.Final</version.hibernate7>
+    <version.boot4>4.2.1</version.boot4>
+    <version.hibernate7>7.4.18.Final</version.hibernate7>
   </properties>
   <dependencyManagement>
     <dependencies>

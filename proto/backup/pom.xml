@@ -95,7 +95,7 @@
     <dependency>
       <groupId>com.google.apis</groupId>
       <artifactId>google-api-services-storage</artifactId>
-      <version>v1-rev20261107-2.9.2</version>
+      <version>v1-rev20261117-2.9.4</version>
       <exclusions>
         <exclusion>
           <groupId>com.google.http-client</groupId>

@@ -241,7 +241,7 @@ public final class BenchMain implements Callable<Integer> {
       List<Workload> logged =
           wanted.stream()
               .filter(w -> !w.isEtcd() && w != Workload.ECHO)
-              .sorted(Comparator.comparing(ManyKeysBench::turn))
+              .sorted(Comparator.comparingInt(ManyKeysBench::turn))
               .toList();
       if (!logged.isEmpty() || !computed.isEmpty()) {
         runner().forgetWarmth();

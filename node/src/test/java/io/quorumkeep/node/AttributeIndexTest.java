@@ -176,7 +176,7 @@ class AttributeIndexTest {
     assertThat(having.size()).as(seed).isLessThanOrEqualTo(isName ? 1 : all.size());
     assertThat(found)
         .as(seed)
-        .isSortedAccordingTo(Comparator.comparing(each -> -each.getCreateTime().getSeconds()))
+        .isSortedAccordingTo(Comparator.comparingLong(each -> -each.getCreateTime().getSeconds()))
         .map(KeyVersion::getName)
         .containsExactlyInAnyOrderElementsOf(
             live.stream().map(each -> each.getVersion().getName()).toList());

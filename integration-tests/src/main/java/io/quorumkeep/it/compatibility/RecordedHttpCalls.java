@@ -37,6 +37,7 @@ final class RecordedHttpCalls {
   }
 
   /** Makes a call from a format for its body, in which ' stands for a double quote. */
+  @SuppressWarnings("AnnotateFormatMethod") // That would take the first string for the format.
   static Call call(Api api, String target, String login, String body, Object... values)
       throws IOException {
     String json = String.format(Locale.ROOT, body, values).replace('\'', '"');

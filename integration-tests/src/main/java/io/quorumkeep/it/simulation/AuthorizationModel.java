@@ -76,7 +76,7 @@ final class AuthorizationModel {
     }
     String id =
         allowing.entrySet().stream()
-            .sorted(Comparator.comparing(each -> each.getValue().rank()))
+            .sorted(Comparator.comparingInt(each -> each.getValue().rank()))
             .findFirst()
             .orElseThrow()
             .getKey();

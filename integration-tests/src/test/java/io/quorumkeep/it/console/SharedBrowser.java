@@ -23,7 +23,7 @@ final class SharedBrowser implements BeforeAllCallback, AfterAllCallback {
         context
             .getRoot()
             .getStore(Namespace.create(SharedBrowser.class))
-            .getOrComputeIfAbsent(Running.class, key -> Running.start(), Running.class)
+            .computeIfAbsent(Running.class, key -> Running.start(), Running.class)
             .browser();
   }
 

@@ -30,7 +30,7 @@ public final class SharedBroker implements BeforeAllCallback {
         context
             .getRoot()
             .getStore(Namespace.create(SharedBroker.class))
-            .getOrComputeIfAbsent(KafkaBroker.class, key -> start(), KafkaBroker.class);
+            .computeIfAbsent(KafkaBroker.class, key -> start(), KafkaBroker.class);
     long pid = broker.pid();
     if (ProcessHandle.current().children().noneMatch(child -> child.pid() == pid)) {
       broker.start();

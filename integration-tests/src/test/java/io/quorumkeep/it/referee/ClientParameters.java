@@ -23,12 +23,12 @@ final class ClientParameters implements ParameterResolver {
         context
             .getRoot()
             .getStore(OURS)
-            .getOrComputeIfAbsent("cluster", key -> SharedCluster.start(), SharedCluster.class);
+            .computeIfAbsent("cluster", key -> SharedCluster.start(), SharedCluster.class);
     if (parameter.getParameter().getType() == SharedCluster.class) {
       return cluster;
     }
     return context
         .getStore(OURS)
-        .getOrComputeIfAbsent(context.getUniqueId(), key -> cluster.workstation());
+        .computeIfAbsent(context.getUniqueId(), key -> cluster.workstation());
   }
 }

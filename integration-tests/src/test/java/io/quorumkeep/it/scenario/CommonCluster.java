@@ -25,7 +25,7 @@ final class CommonCluster implements ParameterResolver {
         context
             .getRoot()
             .getStore(Namespace.create(CommonCluster.class))
-            .getOrComputeIfAbsent(Running.class, key -> Running.start(), Running.class)
+            .computeIfAbsent(Running.class, key -> Running.start(), Running.class)
             .cluster();
     // If an earlier scenario has left a node dead or sealed, this says so.
     cluster.awaitReady();

@@ -65,7 +65,7 @@ class DamagedDiskIT {
   private static QuorumkeepClient client;
 
   /** Changes one file. */
-  private interface Damage {
+  interface Damage {
     void apply(Path file) throws IOException;
   }
 

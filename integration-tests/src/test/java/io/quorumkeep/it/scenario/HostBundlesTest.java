@@ -219,12 +219,12 @@ class HostBundlesTest {
         echo '#!/bin/sh' | tee bin/sleep bin/chgrp >bin/systemctl
         echo '[ $1 = show ] && echo running || echo systemctl $1' >>bin/systemctl
         chmod +x bin/*
-        "$0"\s\
+        "$0"\
         """;
     Path installer = Path.of(System.getProperty("basedir", "."), "../deploy/debian/install-bundle");
     Process process =
         new ProcessBuilder(
-                "sh", "-c", script + arguments, installer.toAbsolutePath().toString(), host)
+                "sh", "-c", script + " " + arguments, installer.toAbsolutePath().toString(), host)
             .directory(directory.toFile())
             .redirectErrorStream(true)
             .start();

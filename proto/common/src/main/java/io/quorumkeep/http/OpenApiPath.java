@@ -33,7 +33,7 @@ record OpenApiPath(Route route, String operationId, String text, String field) {
       String text = variable.replaceFirst(name + "/versions/{version}");
       paths.add(new OpenApiPath(route, id + "WithVersion", text, field));
     }
-    return paths;
+    return List.copyOf(paths);
   }
 
   List<String> variables() {

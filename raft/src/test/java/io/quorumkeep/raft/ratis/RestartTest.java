@@ -219,7 +219,7 @@ class RestartTest {
   private static List<Path> logFiles(Path directory) throws IOException {
     try (Stream<Path> tree = Files.walk(directory)) {
       return tree.filter(path -> path.getFileName().toString().startsWith("log_"))
-          .sorted(Comparator.comparing(path -> path.toFile().lastModified()))
+          .sorted(Comparator.comparingLong(path -> path.toFile().lastModified()))
           .toList();
     }
   }

@@ -42,7 +42,7 @@ public final class CommonS3Server
     return context
         .getRoot()
         .getStore(Namespace.create(CommonS3Server.class))
-        .getOrComputeIfAbsent(S3Server.class, key -> start(), S3Server.class);
+        .computeIfAbsent(S3Server.class, key -> start(), S3Server.class);
   }
 
   private static S3Server start() {

@@ -28,8 +28,8 @@ record SchemaCatalog(List<String> algorithms, List<PermissionEntry> permissions)
     routes.all().stream()
         .map(Route::schema)
         .sorted(
-            Comparator.comparing((MethodDescriptor method) -> permissionsOf(method).size())
-                .thenComparing(
+            Comparator.comparingInt((MethodDescriptor method) -> permissionsOf(method).size())
+                .thenComparingInt(
                     method -> method.getOptions().getExtension(OptionsProto.operation).getNumber()))
         .forEachOrdered(method -> {
           for (Permission permission : permissionsOf(method)) {

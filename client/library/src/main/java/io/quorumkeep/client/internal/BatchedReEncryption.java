@@ -139,7 +139,7 @@ public final class BatchedReEncryption<T> implements Iterator<ReEncryptionResult
               ? refused(item, "there is no ciphertext")
               : result(item.given(), computed.next()));
     }
-    return results;
+    return List.copyOf(results);
   }
 
   private static boolean isAboutSize(QuorumkeepException failure) {

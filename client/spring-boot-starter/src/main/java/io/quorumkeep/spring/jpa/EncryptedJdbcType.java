@@ -93,7 +93,7 @@ final class EncryptedJdbcType implements JdbcType {
         throw unsupported();
       }
 
-      /** Hibernate would put the plaintext into an array or a JSON document. */
+      // Hibernate would put the plaintext into an array or a JSON document.
       @Override
       public Object getBindValue(T value, WrapperOptions options) {
         throw unsupported();

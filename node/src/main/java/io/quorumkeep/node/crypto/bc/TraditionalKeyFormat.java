@@ -158,7 +158,7 @@ public final class TraditionalKeyFormat {
         }
         all.add(new Element(bytes, at));
       }
-      return all;
+      return List.copyOf(all);
     }
 
     static Optional<Element> first(byte[] bytes, int from) {

@@ -123,7 +123,7 @@ public final class AuditRecordBlock {
     for (int i = 0; i < count; i++) {
       details.add(new AuditRecord.Detail(text(in, texts), text(in, texts)));
     }
-    return details;
+    return List.copyOf(details);
   }
 
   /** Writes each text once, and its number from then on. */

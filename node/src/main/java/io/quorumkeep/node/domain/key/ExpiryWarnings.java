@@ -48,7 +48,7 @@ public final class ExpiryWarnings {
       add(warnings, period, period.deactivation(), PeriodEnd.RECIPIENT_USAGE);
     }
     warnings.sort(Comparator.comparing(Warning::at));
-    return warnings;
+    return List.copyOf(warnings);
   }
 
   private static void add(

@@ -62,7 +62,7 @@ public record KeyDeadline(ScheduledActionKind kind, Instant at, KeyName key, int
                 ScheduledActionKind.DEACTIVATE, period.deactivation(), key, version.number()));
       }
     }
-    return deadlines;
+    return List.copyOf(deadlines);
   }
 
   static boolean isInUse(KeyState state) {

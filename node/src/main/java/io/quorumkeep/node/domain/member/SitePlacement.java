@@ -55,6 +55,6 @@ public record SitePlacement(Membership membership, List<String> voters) {
                 + " voters: there is no majority without it");
       }
     });
-    return warnings;
+    return List.copyOf(warnings);
   }
 }

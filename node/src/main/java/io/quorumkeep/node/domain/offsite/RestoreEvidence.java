@@ -94,7 +94,7 @@ public record RestoreEvidence(
               + " (see --not-a-copy)",
           doubts);
     }
-    return doubts;
+    return List.copyOf(doubts);
   }
 
   public boolean isLossless() {

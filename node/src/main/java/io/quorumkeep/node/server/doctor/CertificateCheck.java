@@ -65,7 +65,7 @@ record CertificateCheck(NodeConfig config, Instant now) implements Doctor.Check 
               "the certificate does not name " + host + ", which others use to reach this node",
               "issue it with that subject alternative name"));
     }
-    return findings;
+    return List.copyOf(findings);
   }
 
   /** By shares of a life, so that it fits certificates of a day as well as those of a year. */

@@ -59,7 +59,7 @@ record DiskCheck(Path data, boolean nonDurableAllowed) implements Doctor.Check {
               "cannot write in " + data + ": " + e,
               "run this as the node's user, and check the health of the disk"));
     }
-    return findings;
+    return List.copyOf(findings);
   }
 
   private Finding latency() throws IOException {

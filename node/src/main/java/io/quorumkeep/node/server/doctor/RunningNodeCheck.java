@@ -120,7 +120,7 @@ record RunningNodeCheck(
       }
     }
     findings.addAll(builds());
-    return findings;
+    return List.copyOf(findings);
   }
 
   /** Members of different builds work together, but only as far as the older one can. */

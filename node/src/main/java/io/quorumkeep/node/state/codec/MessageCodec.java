@@ -203,6 +203,7 @@ final class MessageCodec {
   }
 
   /** Writes a value by reflection. */
+  @SuppressWarnings("ReferenceEquality") // Only a shortcut.
   void writeParts(Object value, ProtobufWriter out) {
     Object[] contents = apart.apply(value);
     for (int i = 0; i < contents.length; i++) {

@@ -155,7 +155,7 @@ final class AuditDetails {
     }
     List<Detail> details = new ArrayList<>(of(change, proposal.action()));
     details.add(1, new Detail("proposer", proposal.proposer().uri()));
-    return details;
+    return List.copyOf(details);
   }
 
   static List<Detail> of(String change, GuardedAction action) {

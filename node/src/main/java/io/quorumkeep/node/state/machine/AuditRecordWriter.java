@@ -65,7 +65,7 @@ final class AuditRecordWriter {
     }
     List<AuditRecord.Detail> all = new ArrayList<>(details);
     all.addAll(ofLastOrigin);
-    return all;
+    return List.copyOf(all);
   }
 
   private static List<AuditRecord.Detail> detailsOf(Origin origin) {

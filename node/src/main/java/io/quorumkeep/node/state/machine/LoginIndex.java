@@ -118,7 +118,7 @@ final class LoginIndex implements LoginLookup {
   }
 
   private NavigableSet<LoginToken> largestShare(@Nullable GrantSet grants) {
-    Comparator<NavigableSet<LoginToken>> bySize = Comparator.comparing(Set::size);
+    Comparator<NavigableSet<LoginToken>> bySize = Comparator.comparingInt(Set::size);
     return byPrincipal.values().stream()
         .filter(own -> grants != null && !hasGrant(own.first(), grants))
         .max(bySize)

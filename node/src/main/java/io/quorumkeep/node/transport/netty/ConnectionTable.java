@@ -82,7 +82,7 @@ public final class ConnectionTable {
 
   /** Closes the connection that can be spared best. One that waits for the cluster cannot. */
   private boolean makePlace(Set<Connection> own) {
-    Set<Connection> most = Collections.max(byCaller.values(), Comparator.comparing(Set::size));
+    Set<Connection> most = Collections.max(byCaller.values(), Comparator.comparingInt(Set::size));
     boolean holdsMost = own.size() >= most.size();
     Optional<Connection> spared =
         (holdsMost ? own : most)

@@ -86,7 +86,8 @@ final class HandshakeExecutor implements AutoCloseable {
       return null;
     }
     var most =
-        Collections.max(byAddress.entrySet(), Comparator.comparing(each -> each.getValue().size()));
+        Collections.max(
+            byAddress.entrySet(), Comparator.comparingInt(each -> each.getValue().size()));
     Task evicted = most.getValue().removeLast();
     if (most.getValue().isEmpty()) {
       byAddress.remove(most.getKey());

@@ -36,7 +36,7 @@ class ErasureDeciderTest {
   private int level = 16;
 
   /** How far a state is, in the order of the steps. */
-  private enum Stage {
+  enum Stage {
     IDLE,
     STARTED,
     OFFERED,

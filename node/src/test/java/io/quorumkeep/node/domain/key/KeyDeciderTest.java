@@ -67,7 +67,7 @@ class KeyDeciderTest {
       EnumSet.complementOf(EnumSet.of(PRE_ACTIVE, DESTROYED));
 
   /** Every command, and both meanings of Revoke. */
-  private enum Kind {
+  enum Kind {
     CREATE,
     ACTIVATE,
     ROTATE,

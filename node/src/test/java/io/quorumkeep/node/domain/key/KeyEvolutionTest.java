@@ -58,7 +58,7 @@ class KeyEvolutionTest {
       DESTROYED   -          -         -       -         -           -           -           -       -         -         -           -         -
       """;
 
-  private enum Kind {
+  enum Kind {
     CREATED,
     ACTIVATED,
     ROTATED,

@@ -51,7 +51,7 @@ class KeyUseRulesTest {
   private static final Instant DEACTIVATION = CREATED.plus(Duration.ofDays(730));
 
   /** A moment, and what the periods allow then. */
-  private enum Moment {
+  enum Moment {
     LONG_BEFORE(CREATED.minusSeconds(86_400), false, false),
     JUST_BEFORE(CREATED.minusMillis(1), false, false),
     ACTIVATION(CREATED, true, true),

@@ -36,7 +36,7 @@ class BatchAppliedTwiceTest {
   private final Requests requests = new Requests();
 
   /** What becomes of the node between the two. */
-  private enum Meanwhile {
+  enum Meanwhile {
     NOTHING,
     RESTART,
     SNAPSHOT

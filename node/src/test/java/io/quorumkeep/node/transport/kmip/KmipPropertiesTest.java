@@ -90,7 +90,8 @@ class KmipPropertiesTest {
     }
     List<Ttlv> items = new ArrayList<>(item.items());
     // The later items are the payloads.
-    int at = Math.max(random.nextInt(items.size()), random.nextInt(items.size()));
+    int first = random.nextInt(items.size());
+    int at = Math.max(first, random.nextInt(items.size()));
     switch (random.nextInt(16)) {
       case 0 -> items.remove(at);
       case 1 -> items.add(items.get(at));

@@ -32,7 +32,8 @@ record BackupVersions(BucketFolder folder, Map<String, List<Version>> versions) 
     inOrder.sort(
         Comparator.comparing(Version::time)
             .thenComparing(version -> !hasContent(version))
-            .thenComparing(version -> BackupFiles.IN_ORDER.indexOf(folder.nameOf(version.key()))));
+            .thenComparingInt(
+                version -> BackupFiles.IN_ORDER.indexOf(folder.nameOf(version.key()))));
     List<Folder> copies = new ArrayList<>();
     Map<String, List<Version>> current = new HashMap<>();
     for (Version version : inOrder) {

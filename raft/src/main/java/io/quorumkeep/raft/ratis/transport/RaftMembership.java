@@ -134,6 +134,7 @@ public final class RaftMembership {
         .build();
   }
 
+  @SuppressWarnings("ReferenceEquality") // Ratis makes a new object for each change.
   private View view() {
     RaftServer.Division current = division;
     View known = view;

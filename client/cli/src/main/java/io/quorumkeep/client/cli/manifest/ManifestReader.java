@@ -10,6 +10,7 @@ import io.quorumkeep.text.SavedText;
 import io.quorumkeep.text.YamlParser;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -193,7 +194,7 @@ public final class ManifestReader {
     }
     Map<ManifestField, YamlValue> fields = new LinkedHashMap<>();
     given.forEach((name, value) -> fields.put(kind.fields().get(names.indexOf(name)), value));
-    return fields;
+    return Collections.unmodifiableMap(fields);
   }
 
   private static void readField(ManifestField field, YamlValue value, Message.Builder spec) {

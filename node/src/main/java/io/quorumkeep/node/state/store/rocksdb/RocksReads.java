@@ -46,7 +46,7 @@ final class RocksReads {
           values.set(i, get(database, options, table, keys.get(i)));
         }
       }
-      return values;
+      return Collections.unmodifiableList(values);
     } catch (RocksDBException e) {
       throw RocksFailures.during("read rows of " + table + " in " + database.directory(), e);
     }

@@ -371,7 +371,7 @@ class RocksDamageTest {
 
   private Path largestTable() throws IOException {
     return Collections.max(
-        filesEnding(".sst"), Comparator.comparing(file -> file.toFile().length()));
+        filesEnding(".sst"), Comparator.comparingLong(file -> file.toFile().length()));
   }
 
   private KeyValueStore open() {

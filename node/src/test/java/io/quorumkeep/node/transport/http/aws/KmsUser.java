@@ -137,6 +137,7 @@ public record KmsUser(HttpFixture plane, String id, String secret, String region
     return plane.send("", request);
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // That would take the first string for the format.
   public HttpRequest.Builder signed(String action, String body, Object... values) {
     String json = String.format(Locale.ROOT, body, values).replace('\'', '"');
     return signed(
