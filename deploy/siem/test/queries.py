@@ -13,8 +13,9 @@ import eql
 from lark import Lark
 
 TERMS = r"""
-?term: "(" start ")" | FIELD OPERATOR (VALUE | "(" VALUE ("," VALUE)* ")") -> comparison
-FIELD: /[a-z][\w.]*/
+?term: "(" start ")" | (FIELD | LOWERED) OPERATOR (VALUE | "(" VALUE ("," VALUE)* ")") -> comparison
+FIELD: /[a-z][\w.]*|`[a-z][\w.]*`/
+LOWERED.2: /to_lower\(`[a-z][\w.]*`\)/
 OPERATOR: "==" | "=~" | "=" | "in"i | "like" | "rlike"
 VALUE: /"[^"\\]*"|`[^`]*`|\d+|false/
 %ignore /\s+/
@@ -35,7 +36,10 @@ def select(events, tree, operators):
         if node.data != "comparison":
             return {"all": all, "any": any}[node.data]([holds(child, event) for child in node.children])
         field, operator, *values = node.children
-        actual = "false" if event[field] is False else event[field]
+        name = field.removeprefix("to_lower(").strip("`)")
+        actual = "false" if event[name] is False else event[name]
+        if field.type == "LOWERED" and actual is not None:
+            actual = actual.lower()
         return actual is not None and any(operators[operator](str(actual), value.strip('"`')) for value in values)
 
     return [event for event in events if holds(tree, event)]
@@ -66,7 +70,7 @@ def matches_ignoring_case(actual, pattern):
 
 
 def run_splunk(query, events):
-    (rest,) = parts(r'index="quorumkeep" (.*)', query)
+    (rest,) = parts(r'index="quorumkeep" (?:\* )?(.*)', query)
     while rest.startswith("| rex"):
         field, _, pattern, flag, rest = parts(
             r'\| rex field=(\w+) "\(\?<(\w+)>(\S+)\)" \| eval (\w+)=if\(isnotnull\(\2\), "true", "false"\) (.*)', rest
@@ -91,7 +95,7 @@ def run_esql(query, events):
         return bool(found)
     span, unit, _, distinct, group, count = parts(
         r"\| eval timebucket=date_trunc\((\d+)(seconds|minutes|hours|days), time\) "
-        r"\| stats (\w+)=(?:count\(\)|count_distinct\((\w+)\)) by timebucket, (\S+) \| where \3 >= (\d+)",
+        r"\| stats (\w+)=(?:count\(\)|count_distinct\(`(\w+)`\)) by timebucket, `(\S+)` \| where \3 >= (\d+)",
         stats,
     )
     return reaches(fixed_windows(found, int(span) * UNIT_MS[unit[0]]), group, distinct, count)
