@@ -11,7 +11,7 @@ import pytest
 
 from fakes import PATIENCE
 
-# Python 3.12 warns of every fork in a process with threads.
+# Python warns of every fork in a process with threads.
 PYTHON = [sys.executable, "-W", "ignore::DeprecationWarning"]
 
 

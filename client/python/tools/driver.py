@@ -13,7 +13,7 @@ import traceback
 from collections.abc import Awaitable, Callable
 from concurrent.futures import CancelledError, Future
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 import quorumkeep
 from quorumkeep import _blocking, _envelope
@@ -22,8 +22,6 @@ from quorumkeep.v1.key_service_pb2 import CreateKeyRequest
 from quorumkeep.v1.resources_pb2 import KEY_ALGORITHM_AES_256
 from quorumkeep.v1.services import KeyService
 from simulation import Json, Simulation
-
-T = TypeVar("T")
 
 _command_id: contextvars.ContextVar[int] = contextvars.ContextVar("command_id")
 _output = threading.Lock()
@@ -133,7 +131,7 @@ class Driver:
         inner._wait = self._observed(inner._wait)
 
     def _observed(self, wait: _envelope.Wait) -> _envelope.Wait:
-        def observed(future: Future[T]) -> Awaitable[T]:
+        def observed[T](future: Future[T]) -> Awaitable[T]:
             if (number := _command_id.get(None)) is not None:
                 task = asyncio.current_task() if self._asyncio else None
                 with self._changed:

@@ -4,12 +4,12 @@
 import heapq
 import itertools
 from collections.abc import Callable, Sequence
-from typing import Any, TypeAlias
+from typing import Any
 
 from quorumkeep._errors import Code, of_code
 from quorumkeep._leases.port import MILLISECOND, SECOND, Check, Leased, Loaded, Outcome, Terms
 
-Json: TypeAlias = dict[str, Any]
+type Json = dict[str, Any]
 
 _numbers = itertools.count(1)
 

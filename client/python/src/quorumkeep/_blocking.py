@@ -10,16 +10,15 @@ import io
 import threading
 from collections.abc import Callable, Coroutine
 from concurrent.futures import Future
-from typing import Any, Concatenate, ParamSpec, Protocol, Self, TypeVar
+from typing import Any, Concatenate, Protocol, Self
+
+from google.protobuf.message import Message
 
 from ._client import AsyncClient
 from ._envelope import DEFAULT_MAX_BYTES, MAX_MESSAGES, AsyncEnvelope
 from ._net.io_thread import IoThread
 from ._settings import Settings
-from ._types import Method, Request, Response, TraceHook
-
-P = ParamSpec("P")
-T = TypeVar("T")
+from ._types import Method, TraceHook
 
 
 class Source(Protocol):
@@ -30,7 +29,7 @@ class Target(Protocol):
     def write(self, data: bytes, /) -> int | None: ...
 
 
-async def _block(future: Future[T]) -> T:
+async def _block[T](future: Future[T]) -> T:
     try:
         if isinstance(threading.current_thread(), IoThread):
             raise RuntimeError("a trace hook must not call the client, because it runs on the client's thread")
@@ -39,7 +38,7 @@ async def _block(future: Future[T]) -> T:
         future.cancel()  # for a KeyboardInterrupt
 
 
-def _run(coroutine: Coroutine[Any, Any, T]) -> T:
+def _run[T](coroutine: Coroutine[Any, Any, T]) -> T:
     try:
         coroutine.send(None)
     except StopIteration as end:
@@ -48,7 +47,9 @@ def _run(coroutine: Coroutine[Any, Any, T]) -> T:
     raise AssertionError("a coroutine of the blocking client has suspended")
 
 
-def _blocking(method: Callable[Concatenate[Any, P], Coroutine[Any, Any, T]]) -> Callable[Concatenate[Any, P], T]:
+def _blocking[**P, T](
+    method: Callable[Concatenate[Any, P], Coroutine[Any, Any, T]],
+) -> Callable[Concatenate[Any, P], T]:
     @functools.wraps(method)
     def blocking(self: Any, /, *args: P.args, **kwargs: P.kwargs) -> T:
         return _run(method(self._inner, *args, **kwargs))
@@ -124,7 +125,9 @@ class Client:
         )
         return Envelope(inner)
 
-    def call(self, method: Method[Request, Response], request: Request, *, timeout: float | None = None) -> Response:
+    def call[Request: Message, Response: Message](
+        self, method: Method[Request, Response], request: Request, *, timeout: float | None = None
+    ) -> Response:
         """Calls any method of `quorumkeep.v1.services`, with failover. An empty request ID is filled in, in a copy."""
         return _run(self._inner.call(method, request, timeout=timeout))
 

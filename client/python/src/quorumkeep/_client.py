@@ -4,6 +4,7 @@
 import asyncio
 import copy
 from collections.abc import Iterable, Sequence
+from concurrent.futures import Future
 from typing import Any, Self
 
 from google.protobuf.message import Message
@@ -15,7 +16,7 @@ from ._file_format import AsyncSource, AsyncTarget, FileCipher, Header
 from ._names import expect, full_name, split
 from ._runtime import DEFAULT_TIMEOUT, Runtime
 from ._settings import Settings, check_timeout
-from ._types import DataKey, Mac, Method, PublicKey, Request, Response, RetrievedKey, Signature, TraceHook
+from ._types import DataKey, Mac, Method, PublicKey, RetrievedKey, Signature, TraceHook
 from .v1 import crypto_service_pb2 as crypto
 from .v1.audit_service_pb2 import ListAuditRecordsRequest
 from .v1.resources_pb2 import KeyAlgorithm, KeyState
@@ -25,6 +26,13 @@ from .v1.services import CryptoService, RetrievalService
 _RETRIEVAL_TIMEOUT = 2.0
 _ALGORITHMS = {number: name.removeprefix("KEY_ALGORITHM_") for name, number in KeyAlgorithm.items()}
 _STATES = {number: name.removeprefix("KEY_STATE_") for name, number in KeyState.items()}
+
+
+async def _suspend[T](future: Future[T]) -> T:
+    """Lets other tasks run even if the future is done, which `wrap_future` alone does not."""
+    if future.done():
+        await asyncio.sleep(0)
+    return await asyncio.wrap_future(future)
 
 
 class AsyncClient:
@@ -37,7 +45,7 @@ class AsyncClient:
     def __init__(self, settings: Settings, *, trace: TraceHook | None = None) -> None:
         self._settings = settings
         self._runtime = Runtime(settings, trace)
-        self._wait: Wait = asyncio.wrap_future
+        self._wait: Wait = _suspend
 
     @classmethod
     def from_environment(cls, *, trace: TraceHook | None = None) -> Self:
@@ -68,7 +76,7 @@ class AsyncClient:
         terms = terms_of(key, key_context, max_age, max_messages, max_bytes)
         return AsyncEnvelope(self._runtime.cache, self._wait, terms)
 
-    async def call(
+    async def call[Request: Message, Response: Message](
         self, method: Method[Request, Response], request: Request, *, timeout: float | None = None
     ) -> Response:
         """Calls any method of `quorumkeep.v1.services`, with failover. An empty request ID is filled in, in a copy."""

@@ -3,7 +3,7 @@
 
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from concurrent.futures import Future
-from typing import Protocol, TypeAlias, TypeVar
+from typing import Protocol
 
 from . import _names
 from ._envelope_format import MAX_PLAINTEXT_BYTES, Cipher, as_bytes, encrypted_key, require_version
@@ -11,8 +11,7 @@ from ._errors import Error, refused
 from ._leases.cache import Cache
 from ._leases.port import SECOND, Slot, Terms
 
-T = TypeVar("T")
-Buffer: TypeAlias = bytes | bytearray | memoryview
+type Buffer = bytes | bytearray | memoryview
 
 MAX_MESSAGES = 2**32
 """Keeps the chance that two messages of a data key have the same salt below 2^-64."""
@@ -25,7 +24,7 @@ _DAY = 24 * _HOUR
 class Wait(Protocol):
     """Suspends a task or blocks a thread. That is the only difference between the two clients."""
 
-    def __call__(self, future: Future[T], /) -> Awaitable[T]: ...
+    def __call__[T](self, future: Future[T], /) -> Awaitable[T]: ...
 
 
 def terms_of(key: str, context: bytes, max_age: float | None, max_messages: int, max_bytes: int) -> Terms:

@@ -7,7 +7,7 @@ import threading
 import weakref
 from collections.abc import Callable, Coroutine
 from concurrent.futures import Future
-from typing import Any, TypeVar
+from typing import Any
 
 from ._errors import closed
 from ._leases.cache import Cache
@@ -18,8 +18,6 @@ from ._net.io_thread import IoThread
 from ._net.nodes import Nodes
 from ._settings import Settings
 from ._types import TraceHook
-
-T = TypeVar("T")
 
 DEFAULT_TIMEOUT = 10.0
 
@@ -58,7 +56,7 @@ class Runtime:
         with self._lock():
             return self._started().cache
 
-    def submit(self, work: Callable[[Cluster], Coroutine[Any, Any, T]]) -> Future[T]:
+    def submit[T](self, work: Callable[[Cluster], Coroutine[Any, Any, T]]) -> Future[T]:
         with self._lock():
             engine = self._started()
             return asyncio.run_coroutine_threadsafe(work(engine.cluster), engine.io.loop)
@@ -81,7 +79,7 @@ class Runtime:
             engine.cache.disown()
             engine.io.disown()
 
-    def _lock(self) -> "threading.RLock":
+    def _lock(self) -> threading.RLock:
         """A child must not wait for a lock that a thread of its parent held. A signal handler may reenter."""
         return self._locks.setdefault(os.getpid(), threading.RLock())
 

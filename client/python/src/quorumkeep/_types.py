@@ -4,19 +4,15 @@
 from collections.abc import Callable
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
-from typing import Generic, TypeAlias, TypeVar
 
 from google.protobuf.message import Message
 
-Request = TypeVar("Request", bound=Message)
-Response = TypeVar("Response", bound=Message)
-
-TraceHook: TypeAlias = Callable[[str, dict[str, str]], AbstractContextManager[object]]
+type TraceHook = Callable[[str, dict[str, str]], AbstractContextManager[object]]
 """Takes a method's name and a dictionary to add headers to. The call, with all its attempts, runs in the result."""
 
 
 @dataclass(frozen=True)
-class Method(Generic[Request, Response]):
+class Method[Request: Message, Response: Message]:
     """A method of the API. `quorumkeep.v1.services` has all of them."""
 
     name: str

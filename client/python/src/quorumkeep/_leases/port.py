@@ -4,7 +4,7 @@
 import enum
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-from typing import NamedTuple, Protocol, TypeAlias
+from typing import NamedTuple, Protocol
 
 MILLISECOND = 1_000_000
 SECOND = 1_000 * MILLISECOND
@@ -22,7 +22,7 @@ class Terms(NamedTuple):
     max_bytes: int
 
 
-Slot: TypeAlias = tuple[Terms, bytes]
+type Slot = tuple[Terms, bytes]
 """The place of a data key in the cache (L2). The bytes are its ciphertext, or empty for the key that encrypts."""
 
 
@@ -35,7 +35,7 @@ class Leased:
     lease: int
 
 
-Loaded: TypeAlias = Leased | Exception
+type Loaded = Leased | Exception
 
 
 class Outcome(enum.Enum):

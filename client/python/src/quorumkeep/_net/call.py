@@ -7,13 +7,11 @@ import math
 from collections.abc import Callable, Coroutine
 from random import SystemRandom
 from time import monotonic
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from .._errors import TLS_FAILED, Code, DeadlineExceeded, Error, Unavailable, closed, is_outage
 from .link import Attempt, Link
 from .nodes import Node, Nodes
-
-T = TypeVar("T")
 
 _MAX_ATTEMPTS = 16
 _FIRST_BACKOFF = 0.02
@@ -42,7 +40,7 @@ _NODE_FAULTS = {
 }
 
 
-class Call(Generic[T]):
+class Call[T]:
     """Runs `send` at one node after another. A pinned call goes only to the configured address."""
 
     def __init__(

@@ -8,19 +8,17 @@ import secrets
 import time
 import uuid
 from collections.abc import Iterator, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from google.protobuf.message import Message
 
 from .._errors import Cancelled, Error, ResourceExhausted, ServerFailure, is_outage, of_status
-from .._types import Method, Request, Response, TraceHook
+from .._types import Method, TraceHook
 from ..v1.crypto_service_pb2 import ComputeItem
 from ..v1.key_service_pb2 import BatchCreateKeysRequest
 from .call import Call
 from .link import Attempt, Link
 from .nodes import Nodes
-
-T = TypeVar("T")
 
 _MAX_BATCH_ITEMS = 256
 _MAX_BATCH_BYTES = 192 << 10
@@ -42,7 +40,9 @@ class Cluster:
         self._calls = 0
         self._bytes = 0
 
-    async def call(self, method: Method[Request, Response], request: Request, timeout: float) -> Response:
+    async def call[Request: Message, Response: Message](
+        self, method: Method[Request, Response], request: Request, timeout: float
+    ) -> Response:
         # Whoever gives one address and asks about a node means that node.
         pinned = method.name.endswith(_NODE_SPECIFIC) and len(self.nodes.members.given) == 1
 
@@ -69,7 +69,7 @@ class Cluster:
             results += batch.results
         return results
 
-    async def _run(self, method: str, call: Call[T], size: int) -> T:
+    async def _run[T](self, method: str, call: Call[T], size: int) -> T:
         if self._calls >= _MAX_CALLS or self._bytes + size > _MAX_BYTES:
             limits = f"{_MAX_CALLS} calls in progress, with {_MAX_BYTES >> 20} MiB of requests"
             raise ResourceExhausted(f"the client allows {limits}; start fewer at a time, or use a batch")

@@ -17,11 +17,9 @@ import time
 import weakref
 from collections.abc import Callable, Coroutine, Iterator
 from concurrent.futures import Future
-from typing import Any, TypeVar
+from typing import Any
 
 from .._errors import Error
-
-T = TypeVar("T")
 
 if not hasattr(selectors, "PollSelector"):
     raise ImportError("quorumkeep needs poll(), which Windows and eventlet lack; use WSL, or real threads")
@@ -118,7 +116,7 @@ class IoThread(threading.Thread):
             with contextlib.suppress(OSError):
                 each.close()
 
-    def spawn(self, coroutine: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
+    def spawn[T](self, coroutine: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
         """Starts a task that nobody has to wait for."""
         task = self.loop.create_task(coroutine)
         self._tasks.add(task)

@@ -11,13 +11,13 @@ from collections import deque
 from collections.abc import Mapping
 from dataclasses import dataclass
 from random import SystemRandom
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
-from google.protobuf.message import DecodeError
+from google.protobuf.message import DecodeError, Message
 
 from .._errors import TLS_FAILED, Code, DeadlineExceeded, Error, ResourceExhausted, ServerFailure, Unavailable, of_code
 from .._settings import Address
-from .._types import Method, Request, Response
+from .._types import Method
 from .credentials import Credentials
 from .io_thread import IoThread
 
@@ -29,7 +29,7 @@ MAX_IDLE = 60.0
 
 _REDIAL_DELAYS = (0.5, 1.0)
 
-Streams: TypeAlias = tuple[asyncio.StreamReader, asyncio.StreamWriter]
+type Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
 class Endpoint(NamedTuple):
@@ -80,7 +80,9 @@ class Link(abc.ABC):
         self._broken_handshakes = 0
         self._paused_until = 0.0
 
-    async def call(self, method: Method[Request, Response], request: Request, attempt: Attempt) -> Response:
+    async def call[Request: Message, Response: Message](
+        self, method: Method[Request, Response], request: Request, attempt: Attempt
+    ) -> Response:
         try:
             async with asyncio.timeout_at(attempt.deadline), self._checks if attempt.urgent else self._calls:
                 if self._closed:
@@ -135,7 +137,7 @@ class Link(abc.ABC):
                     raise
                 try:
                     streams = await asyncio.open_connection(sock=connected, ssl=tls, server_hostname=host.rstrip("."))
-                except (Exception, asyncio.CancelledError):  # Not GeneratorExit, which a forked child may see.
+                except Exception, asyncio.CancelledError:  # Not GeneratorExit, which a forked child may see.
                     # asyncio owns the socket now, and would keep it until the node has answered its close_notify.
                     with contextlib.suppress(OSError):  # It may have closed the socket already.
                         connected.shutdown(socket.SHUT_RDWR)

@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
 from quorumkeep.v1 import options_pb2 as _options_pb2
@@ -7,7 +9,8 @@ from quorumkeep.v1 import resources_pb2 as _resources_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -23,7 +26,7 @@ class ArchiveImage(_message.Message):
     commitment: bytes
     archive_time: _timestamp_pb2.Timestamp
     size_bytes: int
-    def __init__(self, name: _Optional[str] = ..., image_digest: _Optional[bytes] = ..., commitment: _Optional[bytes] = ..., archive_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., size_bytes: _Optional[int] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., image_digest: _Optional[bytes] = ..., commitment: _Optional[bytes] = ..., archive_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., size_bytes: _Optional[int] = ...) -> None: ...
 
 class ListImagesRequest(_message.Message):
     __slots__ = ("parent", "page_size", "page_token")
@@ -75,7 +78,7 @@ class VerifyImageResponse(_message.Message):
     image: ArchiveImage
     intact: bool
     recipients: _containers.RepeatedCompositeFieldContainer[ArchiveRecipient]
-    def __init__(self, image: _Optional[_Union[ArchiveImage, _Mapping]] = ..., intact: bool = ..., recipients: _Optional[_Iterable[_Union[ArchiveRecipient, _Mapping]]] = ...) -> None: ...
+    def __init__(self, image: _Optional[_Union[ArchiveImage, _Mapping]] = ..., intact: _Optional[bool] = ..., recipients: _Optional[_Iterable[_Union[ArchiveRecipient, _Mapping]]] = ...) -> None: ...
 
 class ArchiveRecipient(_message.Message):
     __slots__ = ("issuer", "serial_number", "in_image", "configured")
@@ -87,7 +90,7 @@ class ArchiveRecipient(_message.Message):
     serial_number: str
     in_image: bool
     configured: bool
-    def __init__(self, issuer: _Optional[str] = ..., serial_number: _Optional[str] = ..., in_image: bool = ..., configured: bool = ...) -> None: ...
+    def __init__(self, issuer: _Optional[str] = ..., serial_number: _Optional[str] = ..., in_image: _Optional[bool] = ..., configured: _Optional[bool] = ...) -> None: ...
 
 class ArchiveKeyVersionRequest(_message.Message):
     __slots__ = ("name", "request_id")
@@ -119,7 +122,7 @@ class RecoverKeyVersionRequest(_message.Message):
     request_id: str
     from_backup: bool
     keep_proposal: bool
-    def __init__(self, name: _Optional[str] = ..., payload: _Optional[bytes] = ..., proposal: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., from_backup: bool = ..., keep_proposal: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., payload: _Optional[bytes] = ..., proposal: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., from_backup: _Optional[bool] = ..., keep_proposal: _Optional[bool] = ...) -> None: ...
 
 class RecoverKeyVersionResponse(_message.Message):
     __slots__ = ("key", "offsite")
@@ -179,4 +182,4 @@ class PlannedRecovery(_message.Message):
     state: _resources_pb2.KeyState
     problem: str
     erased: bool
-    def __init__(self, name: _Optional[str] = ..., destroy_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., state: _Optional[_Union[_resources_pb2.KeyState, str]] = ..., problem: _Optional[str] = ..., erased: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., destroy_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., state: _Optional[_Union[_resources_pb2.KeyState, str]] = ..., problem: _Optional[str] = ..., erased: _Optional[bool] = ...) -> None: ...

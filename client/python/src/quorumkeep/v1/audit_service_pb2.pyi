@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import duration_pb2 as _duration_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
@@ -8,7 +10,8 @@ from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -57,7 +60,7 @@ class AuditRecord(_message.Message):
     details: _containers.RepeatedCompositeFieldContainer[AuditDetail]
     canonical: bytes
     chain_head: bytes
-    def __init__(self, sequence: _Optional[int] = ..., time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., raft_term: _Optional[int] = ..., raft_index: _Optional[int] = ..., node: _Optional[str] = ..., principal: _Optional[str] = ..., source: _Optional[str] = ..., operation: _Optional[str] = ..., resource: _Optional[str] = ..., version: _Optional[int] = ..., request_id: _Optional[str] = ..., decision: _Optional[_Union[Decision, str]] = ..., reason: _Optional[str] = ..., details: _Optional[_Iterable[_Union[AuditDetail, _Mapping]]] = ..., canonical: _Optional[bytes] = ..., chain_head: _Optional[bytes] = ...) -> None: ...
+    def __init__(self, sequence: _Optional[int] = ..., time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., raft_term: _Optional[int] = ..., raft_index: _Optional[int] = ..., node: _Optional[str] = ..., principal: _Optional[str] = ..., source: _Optional[str] = ..., operation: _Optional[str] = ..., resource: _Optional[str] = ..., version: _Optional[int] = ..., request_id: _Optional[str] = ..., decision: _Optional[_Union[Decision, str]] = ..., reason: _Optional[str] = ..., details: _Optional[_Iterable[_Union[AuditDetail, _Mapping]]] = ..., canonical: _Optional[bytes] = ..., chain_head: _Optional[bytes] = ...) -> None: ...
 
 class AuditDetail(_message.Message):
     __slots__ = ("name", "value")
@@ -91,7 +94,7 @@ class ListAuditRecordsRequest(_message.Message):
     operation: str
     decisions: _containers.RepeatedScalarFieldContainer[Decision]
     changes_only: bool
-    def __init__(self, from_sequence: _Optional[int] = ..., page_size: _Optional[int] = ..., wait: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., start_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., end_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., newest_first: bool = ..., principal: _Optional[str] = ..., resource: _Optional[str] = ..., operation: _Optional[str] = ..., decisions: _Optional[_Iterable[_Union[Decision, str]]] = ..., changes_only: bool = ...) -> None: ...
+    def __init__(self, from_sequence: _Optional[int] = ..., page_size: _Optional[int] = ..., wait: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., start_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., end_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., newest_first: _Optional[bool] = ..., principal: _Optional[str] = ..., resource: _Optional[str] = ..., operation: _Optional[str] = ..., decisions: _Optional[_Iterable[_Union[Decision, str]]] = ..., changes_only: _Optional[bool] = ...) -> None: ...
 
 class ListAuditRecordsResponse(_message.Message):
     __slots__ = ("records", "previous_head", "next_sequence", "last_sequence", "held_since_time", "coverage")
@@ -107,7 +110,7 @@ class ListAuditRecordsResponse(_message.Message):
     last_sequence: int
     held_since_time: _timestamp_pb2.Timestamp
     coverage: AnswerCoverage
-    def __init__(self, records: _Optional[_Iterable[_Union[AuditRecord, _Mapping]]] = ..., previous_head: _Optional[bytes] = ..., next_sequence: _Optional[int] = ..., last_sequence: _Optional[int] = ..., held_since_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., coverage: _Optional[_Union[AnswerCoverage, _Mapping]] = ...) -> None: ...
+    def __init__(self, records: _Optional[_Iterable[_Union[AuditRecord, _Mapping]]] = ..., previous_head: _Optional[bytes] = ..., next_sequence: _Optional[int] = ..., last_sequence: _Optional[int] = ..., held_since_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., coverage: _Optional[_Union[AnswerCoverage, _Mapping]] = ...) -> None: ...
 
 class AnswerCoverage(_message.Message):
     __slots__ = ("start_time", "end_time", "gaps")
@@ -117,4 +120,4 @@ class AnswerCoverage(_message.Message):
     start_time: _timestamp_pb2.Timestamp
     end_time: _timestamp_pb2.Timestamp
     gaps: _containers.RepeatedScalarFieldContainer[str]
-    def __init__(self, start_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., end_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., gaps: _Optional[_Iterable[str]] = ...) -> None: ...
+    def __init__(self, start_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., end_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., gaps: _Optional[_Iterable[str]] = ...) -> None: ...

@@ -5,7 +5,8 @@ from quorumkeep.v1 import feature_level_pb2 as _feature_level_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Optional as _Optional
+from collections.abc import Iterable as _Iterable
+from typing import ClassVar as _ClassVar, Optional as _Optional
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -43,7 +44,7 @@ class ReadBackupResponse(_message.Message):
     content: bytes
     last: bool
     progress: int
-    def __init__(self, content: _Optional[bytes] = ..., last: bool = ..., progress: _Optional[int] = ...) -> None: ...
+    def __init__(self, content: _Optional[bytes] = ..., last: _Optional[bool] = ..., progress: _Optional[int] = ...) -> None: ...
 
 class ReadLogRequest(_message.Message):
     __slots__ = ("cluster_id", "after_index", "audit_sequence", "audit_head", "epoch", "await_change")
@@ -59,7 +60,7 @@ class ReadLogRequest(_message.Message):
     audit_head: str
     epoch: int
     await_change: bool
-    def __init__(self, cluster_id: _Optional[str] = ..., after_index: _Optional[int] = ..., audit_sequence: _Optional[int] = ..., audit_head: _Optional[str] = ..., epoch: _Optional[int] = ..., await_change: bool = ...) -> None: ...
+    def __init__(self, cluster_id: _Optional[str] = ..., after_index: _Optional[int] = ..., audit_sequence: _Optional[int] = ..., audit_head: _Optional[str] = ..., epoch: _Optional[int] = ..., await_change: _Optional[bool] = ...) -> None: ...
 
 class ReadLogResponse(_message.Message):
     __slots__ = ("cluster_id", "chunk", "sealed_keys", "purged", "diverged", "more", "feature_level")
@@ -77,4 +78,4 @@ class ReadLogResponse(_message.Message):
     diverged: bool
     more: bool
     feature_level: int
-    def __init__(self, cluster_id: _Optional[str] = ..., chunk: _Optional[bytes] = ..., sealed_keys: _Optional[bytes] = ..., purged: bool = ..., diverged: bool = ..., more: bool = ..., feature_level: _Optional[int] = ...) -> None: ...
+    def __init__(self, cluster_id: _Optional[str] = ..., chunk: _Optional[bytes] = ..., sealed_keys: _Optional[bytes] = ..., purged: _Optional[bool] = ..., diverged: _Optional[bool] = ..., more: _Optional[bool] = ..., feature_level: _Optional[int] = ...) -> None: ...

@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import duration_pb2 as _duration_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
@@ -10,7 +12,8 @@ from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -44,7 +47,7 @@ class GetClusterStatusRequest(_message.Message):
     __slots__ = ("state_digest",)
     STATE_DIGEST_FIELD_NUMBER: _ClassVar[int]
     state_digest: bool
-    def __init__(self, state_digest: bool = ...) -> None: ...
+    def __init__(self, state_digest: _Optional[bool] = ...) -> None: ...
 
 class GetClusterStatusResponse(_message.Message):
     __slots__ = ("cluster_id", "node", "leader", "term", "commit_index", "applied_index", "members", "audit_sequence", "audit_chain_head", "published_sequence", "state_digest", "digest_index", "feature_level", "waiting", "restores", "site_warnings", "offsite", "node_health", "cluster_name")
@@ -140,7 +143,7 @@ class GapAcceptance(_message.Message):
     reason: str
     expire_time: _timestamp_pb2.Timestamp
     audit_sequence: int
-    def __init__(self, principal: _Optional[str] = ..., reason: _Optional[str] = ..., expire_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., audit_sequence: _Optional[int] = ...) -> None: ...
+    def __init__(self, principal: _Optional[str] = ..., reason: _Optional[str] = ..., expire_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., audit_sequence: _Optional[int] = ...) -> None: ...
 
 class AcceptGapRequest(_message.Message):
     __slots__ = ("gap", "reason", "duration", "request_id")
@@ -152,7 +155,7 @@ class AcceptGapRequest(_message.Message):
     reason: str
     duration: _duration_pb2.Duration
     request_id: str
-    def __init__(self, gap: _Optional[str] = ..., reason: _Optional[str] = ..., duration: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., request_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, gap: _Optional[str] = ..., reason: _Optional[str] = ..., duration: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class AcceptGapResponse(_message.Message):
     __slots__ = ("acceptance",)
@@ -166,7 +169,7 @@ class CertificateExpiry(_message.Message):
     EXPIRE_TIME_FIELD_NUMBER: _ClassVar[int]
     use: str
     expire_time: _timestamp_pb2.Timestamp
-    def __init__(self, use: _Optional[str] = ..., expire_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, use: _Optional[str] = ..., expire_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class Restore(_message.Message):
     __slots__ = ("audit_sequence", "former_cluster_id", "restore_time", "state_time", "loss_known", "lost_records", "replayed_records", "held", "accepted_in", "clone_sources", "deleted_in")
@@ -192,7 +195,7 @@ class Restore(_message.Message):
     accepted_in: int
     clone_sources: _containers.RepeatedScalarFieldContainer[str]
     deleted_in: int
-    def __init__(self, audit_sequence: _Optional[int] = ..., former_cluster_id: _Optional[str] = ..., restore_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., state_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., loss_known: bool = ..., lost_records: _Optional[int] = ..., replayed_records: _Optional[int] = ..., held: bool = ..., accepted_in: _Optional[int] = ..., clone_sources: _Optional[_Iterable[str]] = ..., deleted_in: _Optional[int] = ...) -> None: ...
+    def __init__(self, audit_sequence: _Optional[int] = ..., former_cluster_id: _Optional[str] = ..., restore_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., state_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., loss_known: _Optional[bool] = ..., lost_records: _Optional[int] = ..., replayed_records: _Optional[int] = ..., held: _Optional[bool] = ..., accepted_in: _Optional[int] = ..., clone_sources: _Optional[_Iterable[str]] = ..., deleted_in: _Optional[int] = ...) -> None: ...
 
 class Member(_message.Message):
     __slots__ = ("node", "client_address", "peer_address", "voter", "supported_feature_level", "state", "site")
@@ -210,7 +213,7 @@ class Member(_message.Message):
     supported_feature_level: int
     state: MemberState
     site: str
-    def __init__(self, node: _Optional[str] = ..., client_address: _Optional[str] = ..., peer_address: _Optional[str] = ..., voter: bool = ..., supported_feature_level: _Optional[int] = ..., state: _Optional[_Union[MemberState, str]] = ..., site: _Optional[str] = ...) -> None: ...
+    def __init__(self, node: _Optional[str] = ..., client_address: _Optional[str] = ..., peer_address: _Optional[str] = ..., voter: _Optional[bool] = ..., supported_feature_level: _Optional[int] = ..., state: _Optional[_Union[MemberState, str]] = ..., site: _Optional[str] = ...) -> None: ...
 
 class AddMemberRequest(_message.Message):
     __slots__ = ("name", "listener", "replaces", "reason", "request_id")
@@ -224,7 +227,7 @@ class AddMemberRequest(_message.Message):
     replaces: str
     reason: str
     request_id: str
-    def __init__(self, name: _Optional[str] = ..., listener: bool = ..., replaces: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., listener: _Optional[bool] = ..., replaces: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class AddMemberResponse(_message.Message):
     __slots__ = ()
@@ -336,7 +339,7 @@ class AcceptLossRequest(_message.Message):
     release_names: _containers.RepeatedScalarFieldContainer[str]
     take_over: bool
     deleted_cluster: str
-    def __init__(self, reason: _Optional[str] = ..., request_id: _Optional[str] = ..., release_names: _Optional[_Iterable[str]] = ..., take_over: bool = ..., deleted_cluster: _Optional[str] = ...) -> None: ...
+    def __init__(self, reason: _Optional[str] = ..., request_id: _Optional[str] = ..., release_names: _Optional[_Iterable[str]] = ..., take_over: _Optional[bool] = ..., deleted_cluster: _Optional[str] = ...) -> None: ...
 
 class AcceptLossResponse(_message.Message):
     __slots__ = ()
@@ -378,7 +381,7 @@ class SealStatus(_message.Message):
     unseal_key: str
     threshold: int
     entered_shares: _containers.RepeatedScalarFieldContainer[int]
-    def __init__(self, sealed: bool = ..., reason: _Optional[str] = ..., unseal_key: _Optional[str] = ..., threshold: _Optional[int] = ..., entered_shares: _Optional[_Iterable[int]] = ...) -> None: ...
+    def __init__(self, sealed: _Optional[bool] = ..., reason: _Optional[str] = ..., unseal_key: _Optional[str] = ..., threshold: _Optional[int] = ..., entered_shares: _Optional[_Iterable[int]] = ...) -> None: ...
 
 class GetNodeStatusRequest(_message.Message):
     __slots__ = ()
@@ -414,7 +417,7 @@ class GetNodeStatusResponse(_message.Message):
     offloaded: bool
     cluster_id: str
     caller_address: str
-    def __init__(self, node: _Optional[str] = ..., leader: _Optional[str] = ..., term: _Optional[int] = ..., commit_index: _Optional[int] = ..., applied_index: _Optional[int] = ..., problems: _Optional[_Iterable[str]] = ..., members: _Optional[_Iterable[_Union[MemberContact, _Mapping]]] = ..., site: _Optional[str] = ..., uptime: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., warnings: _Optional[_Iterable[str]] = ..., election_stalled: bool = ..., offloaded: bool = ..., cluster_id: _Optional[str] = ..., caller_address: _Optional[str] = ...) -> None: ...
+    def __init__(self, node: _Optional[str] = ..., leader: _Optional[str] = ..., term: _Optional[int] = ..., commit_index: _Optional[int] = ..., applied_index: _Optional[int] = ..., problems: _Optional[_Iterable[str]] = ..., members: _Optional[_Iterable[_Union[MemberContact, _Mapping]]] = ..., site: _Optional[str] = ..., uptime: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., warnings: _Optional[_Iterable[str]] = ..., election_stalled: _Optional[bool] = ..., offloaded: _Optional[bool] = ..., cluster_id: _Optional[str] = ..., caller_address: _Optional[str] = ...) -> None: ...
 
 class MemberContact(_message.Message):
     __slots__ = ("node", "client_address", "voter", "last_heard_time", "fault")
@@ -428,4 +431,4 @@ class MemberContact(_message.Message):
     voter: bool
     last_heard_time: _timestamp_pb2.Timestamp
     fault: str
-    def __init__(self, node: _Optional[str] = ..., client_address: _Optional[str] = ..., voter: bool = ..., last_heard_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., fault: _Optional[str] = ...) -> None: ...
+    def __init__(self, node: _Optional[str] = ..., client_address: _Optional[str] = ..., voter: _Optional[bool] = ..., last_heard_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., fault: _Optional[str] = ...) -> None: ...

@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import duration_pb2 as _duration_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
@@ -8,7 +10,8 @@ from quorumkeep.v1 import resources_pb2 as _resources_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -28,7 +31,7 @@ class Credential(_message.Message):
     issuer: str
     issue_time: _timestamp_pb2.Timestamp
     previous_expire_time: _timestamp_pb2.Timestamp
-    def __init__(self, name: _Optional[str] = ..., principal: _Optional[str] = ..., create_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., expire_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., issuer: _Optional[str] = ..., issue_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., previous_expire_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., principal: _Optional[str] = ..., create_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., expire_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., issuer: _Optional[str] = ..., issue_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., previous_expire_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class CreateCredentialRequest(_message.Message):
     __slots__ = ("credential_id", "principal", "lifetime", "reason", "request_id")
@@ -42,7 +45,7 @@ class CreateCredentialRequest(_message.Message):
     lifetime: _duration_pb2.Duration
     reason: str
     request_id: str
-    def __init__(self, credential_id: _Optional[str] = ..., principal: _Optional[str] = ..., lifetime: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, credential_id: _Optional[str] = ..., principal: _Optional[str] = ..., lifetime: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class CreateCredentialResponse(_message.Message):
     __slots__ = ("credential", "secret")
@@ -62,7 +65,7 @@ class RotateCredentialRequest(_message.Message):
     overlap: _duration_pb2.Duration
     reason: str
     request_id: str
-    def __init__(self, name: _Optional[str] = ..., overlap: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., overlap: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class RotateCredentialResponse(_message.Message):
     __slots__ = ("credential", "secret", "offsite")
@@ -84,7 +87,7 @@ class ProlongCredentialRequest(_message.Message):
     lifetime: _duration_pb2.Duration
     reason: str
     request_id: str
-    def __init__(self, name: _Optional[str] = ..., lifetime: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., lifetime: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class ProlongCredentialResponse(_message.Message):
     __slots__ = ("credential",)
@@ -102,7 +105,7 @@ class RevokeCredentialRequest(_message.Message):
     previous_only: bool
     reason: str
     request_id: str
-    def __init__(self, name: _Optional[str] = ..., previous_only: bool = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., previous_only: _Optional[bool] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class RevokeCredentialResponse(_message.Message):
     __slots__ = ("credential", "offsite")
@@ -152,7 +155,7 @@ class Token(_message.Message):
     max_lifetime: _duration_pb2.Duration
     not_renewable: bool
     display_name: str
-    def __init__(self, token_id: _Optional[str] = ..., principal: _Optional[str] = ..., credential: _Optional[str] = ..., create_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., expire_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., lifetime: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., renew_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., parent_token_id: _Optional[str] = ..., max_lifetime: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., not_renewable: bool = ..., display_name: _Optional[str] = ...) -> None: ...
+    def __init__(self, token_id: _Optional[str] = ..., principal: _Optional[str] = ..., credential: _Optional[str] = ..., create_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., expire_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., lifetime: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., renew_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., parent_token_id: _Optional[str] = ..., max_lifetime: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., not_renewable: _Optional[bool] = ..., display_name: _Optional[str] = ...) -> None: ...
 
 class CreateTokenRequest(_message.Message):
     __slots__ = ("lifetime", "secret", "child", "max_lifetime", "not_renewable", "display_name")
@@ -168,7 +171,7 @@ class CreateTokenRequest(_message.Message):
     max_lifetime: _duration_pb2.Duration
     not_renewable: bool
     display_name: str
-    def __init__(self, lifetime: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., secret: _Optional[bytes] = ..., child: bool = ..., max_lifetime: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., not_renewable: bool = ..., display_name: _Optional[str] = ...) -> None: ...
+    def __init__(self, lifetime: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., secret: _Optional[bytes] = ..., child: _Optional[bool] = ..., max_lifetime: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., not_renewable: _Optional[bool] = ..., display_name: _Optional[str] = ...) -> None: ...
 
 class CreateTokenResponse(_message.Message):
     __slots__ = ("token", "secret")
@@ -192,7 +195,7 @@ class RenewTokenRequest(_message.Message):
     __slots__ = ("lifetime",)
     LIFETIME_FIELD_NUMBER: _ClassVar[int]
     lifetime: _duration_pb2.Duration
-    def __init__(self, lifetime: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ...) -> None: ...
+    def __init__(self, lifetime: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ...) -> None: ...
 
 class RenewTokenResponse(_message.Message):
     __slots__ = ("token",)

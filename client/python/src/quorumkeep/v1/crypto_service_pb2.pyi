@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import duration_pb2 as _duration_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
@@ -9,7 +11,8 @@ from quorumkeep.v1 import resources_pb2 as _resources_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -33,7 +36,7 @@ class EncryptRequest(_message.Message):
     key_version: int
     context: bytes
     allow_compact: bool
-    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., plaintext: _Optional[bytes] = ..., associated_data: _Optional[bytes] = ..., deterministic: bool = ..., schemes: _Optional[_Iterable[str]] = ..., key_version: _Optional[int] = ..., context: _Optional[bytes] = ..., allow_compact: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., plaintext: _Optional[bytes] = ..., associated_data: _Optional[bytes] = ..., deterministic: _Optional[bool] = ..., schemes: _Optional[_Iterable[str]] = ..., key_version: _Optional[int] = ..., context: _Optional[bytes] = ..., allow_compact: _Optional[bool] = ...) -> None: ...
 
 class EncryptResponse(_message.Message):
     __slots__ = ("name", "ciphertext", "audit_sequence", "version_create_time")
@@ -45,7 +48,7 @@ class EncryptResponse(_message.Message):
     ciphertext: bytes
     audit_sequence: int
     version_create_time: _timestamp_pb2.Timestamp
-    def __init__(self, name: _Optional[str] = ..., ciphertext: _Optional[bytes] = ..., audit_sequence: _Optional[int] = ..., version_create_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., ciphertext: _Optional[bytes] = ..., audit_sequence: _Optional[int] = ..., version_create_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class DecryptRequest(_message.Message):
     __slots__ = ("name", "request_id", "ciphertext", "associated_data", "schemes", "lease", "context")
@@ -63,7 +66,7 @@ class DecryptRequest(_message.Message):
     schemes: _containers.RepeatedScalarFieldContainer[str]
     lease: _duration_pb2.Duration
     context: bytes
-    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., ciphertext: _Optional[bytes] = ..., associated_data: _Optional[bytes] = ..., schemes: _Optional[_Iterable[str]] = ..., lease: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., context: _Optional[bytes] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., ciphertext: _Optional[bytes] = ..., associated_data: _Optional[bytes] = ..., schemes: _Optional[_Iterable[str]] = ..., lease: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., context: _Optional[bytes] = ...) -> None: ...
 
 class DecryptResponse(_message.Message):
     __slots__ = ("name", "plaintext", "audit_sequence", "lease")
@@ -75,7 +78,7 @@ class DecryptResponse(_message.Message):
     plaintext: bytes
     audit_sequence: int
     lease: _duration_pb2.Duration
-    def __init__(self, name: _Optional[str] = ..., plaintext: _Optional[bytes] = ..., audit_sequence: _Optional[int] = ..., lease: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., plaintext: _Optional[bytes] = ..., audit_sequence: _Optional[int] = ..., lease: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ...) -> None: ...
 
 class ReEncryptRequest(_message.Message):
     __slots__ = ("name", "request_id", "ciphertext", "associated_data", "new_associated_data", "source", "schemes", "new_schemes", "key_version", "context", "new_context", "allow_compact")
@@ -103,7 +106,7 @@ class ReEncryptRequest(_message.Message):
     context: bytes
     new_context: bytes
     allow_compact: bool
-    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., ciphertext: _Optional[bytes] = ..., associated_data: _Optional[bytes] = ..., new_associated_data: _Optional[bytes] = ..., source: _Optional[str] = ..., schemes: _Optional[_Iterable[str]] = ..., new_schemes: _Optional[_Iterable[str]] = ..., key_version: _Optional[int] = ..., context: _Optional[bytes] = ..., new_context: _Optional[bytes] = ..., allow_compact: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., ciphertext: _Optional[bytes] = ..., associated_data: _Optional[bytes] = ..., new_associated_data: _Optional[bytes] = ..., source: _Optional[str] = ..., schemes: _Optional[_Iterable[str]] = ..., new_schemes: _Optional[_Iterable[str]] = ..., key_version: _Optional[int] = ..., context: _Optional[bytes] = ..., new_context: _Optional[bytes] = ..., allow_compact: _Optional[bool] = ...) -> None: ...
 
 class ReEncryptResponse(_message.Message):
     __slots__ = ("name", "ciphertext", "audit_sequence", "source")
@@ -139,7 +142,7 @@ class GenerateDataKeyRequest(_message.Message):
     lease: _duration_pb2.Duration
     context: bytes
     allow_compact: bool
-    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., length: _Optional[int] = ..., associated_data: _Optional[bytes] = ..., without_plaintext: bool = ..., schemes: _Optional[_Iterable[str]] = ..., key_version: _Optional[int] = ..., lease: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., context: _Optional[bytes] = ..., allow_compact: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., length: _Optional[int] = ..., associated_data: _Optional[bytes] = ..., without_plaintext: _Optional[bool] = ..., schemes: _Optional[_Iterable[str]] = ..., key_version: _Optional[int] = ..., lease: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., context: _Optional[bytes] = ..., allow_compact: _Optional[bool] = ...) -> None: ...
 
 class GenerateDataKeyResponse(_message.Message):
     __slots__ = ("name", "plaintext", "ciphertext", "audit_sequence", "lease")
@@ -153,7 +156,7 @@ class GenerateDataKeyResponse(_message.Message):
     ciphertext: bytes
     audit_sequence: int
     lease: _duration_pb2.Duration
-    def __init__(self, name: _Optional[str] = ..., plaintext: _Optional[bytes] = ..., ciphertext: _Optional[bytes] = ..., audit_sequence: _Optional[int] = ..., lease: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., plaintext: _Optional[bytes] = ..., ciphertext: _Optional[bytes] = ..., audit_sequence: _Optional[int] = ..., lease: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ...) -> None: ...
 
 class CheckLeasesRequest(_message.Message):
     __slots__ = ("audit_sequences",)
@@ -169,7 +172,7 @@ class CheckLeasesResponse(_message.Message):
     confirmed: bool
     valid_audit_sequences: _containers.RepeatedScalarFieldContainer[int]
     restored_cluster_id: str
-    def __init__(self, confirmed: bool = ..., valid_audit_sequences: _Optional[_Iterable[int]] = ..., restored_cluster_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, confirmed: _Optional[bool] = ..., valid_audit_sequences: _Optional[_Iterable[int]] = ..., restored_cluster_id: _Optional[str] = ...) -> None: ...
 
 class GenerateDataKeyPairRequest(_message.Message):
     __slots__ = ("name", "request_id", "algorithm", "associated_data", "without_private_key", "schemes")
@@ -185,7 +188,7 @@ class GenerateDataKeyPairRequest(_message.Message):
     associated_data: bytes
     without_private_key: bool
     schemes: _containers.RepeatedScalarFieldContainer[str]
-    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., algorithm: _Optional[_Union[_resources_pb2.KeyAlgorithm, str]] = ..., associated_data: _Optional[bytes] = ..., without_private_key: bool = ..., schemes: _Optional[_Iterable[str]] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., algorithm: _Optional[_Union[_resources_pb2.KeyAlgorithm, str]] = ..., associated_data: _Optional[bytes] = ..., without_private_key: _Optional[bool] = ..., schemes: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class GenerateDataKeyPairResponse(_message.Message):
     __slots__ = ("name", "public_key", "private_key", "ciphertext", "audit_sequence")
@@ -287,7 +290,7 @@ class VerifyRequest(_message.Message):
     schemes: _containers.RepeatedScalarFieldContainer[str]
     any_salt_length: bool
     context: bytes
-    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., message: _Optional[bytes] = ..., digest: _Optional[bytes] = ..., signature: _Optional[bytes] = ..., schemes: _Optional[_Iterable[str]] = ..., any_salt_length: bool = ..., context: _Optional[bytes] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., message: _Optional[bytes] = ..., digest: _Optional[bytes] = ..., signature: _Optional[bytes] = ..., schemes: _Optional[_Iterable[str]] = ..., any_salt_length: _Optional[bool] = ..., context: _Optional[bytes] = ...) -> None: ...
 
 class VerifyResponse(_message.Message):
     __slots__ = ("name", "audit_sequence")
@@ -389,7 +392,7 @@ class AgreeKeyResponse(_message.Message):
     shared_secret: bytes
     audit_sequence: int
     external: bool
-    def __init__(self, name: _Optional[str] = ..., shared_secret: _Optional[bytes] = ..., audit_sequence: _Optional[int] = ..., external: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., shared_secret: _Optional[bytes] = ..., audit_sequence: _Optional[int] = ..., external: _Optional[bool] = ...) -> None: ...
 
 class EncapsulateRequest(_message.Message):
     __slots__ = ("name", "request_id")
@@ -501,7 +504,7 @@ class ExportKeyRequest(_message.Message):
     recipient_public_key: bytes
     recipient_algorithm: _resources_pb2.KeyAlgorithm
     mac_secret: bool
-    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., recipient_public_key: _Optional[bytes] = ..., recipient_algorithm: _Optional[_Union[_resources_pb2.KeyAlgorithm, str]] = ..., mac_secret: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., recipient_public_key: _Optional[bytes] = ..., recipient_algorithm: _Optional[_Union[_resources_pb2.KeyAlgorithm, str]] = ..., mac_secret: _Optional[bool] = ...) -> None: ...
 
 class ExportKeyResponse(_message.Message):
     __slots__ = ("name", "wrapped_material", "audit_sequence")

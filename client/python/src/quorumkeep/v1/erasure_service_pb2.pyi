@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
 from quorumkeep.v1 import options_pb2 as _options_pb2
@@ -7,7 +9,8 @@ from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -56,7 +59,7 @@ class Erasure(_message.Message):
     remaining: int
     members: _containers.RepeatedCompositeFieldContainer[ErasureMember]
     skipped_listeners: _containers.RepeatedScalarFieldContainer[str]
-    def __init__(self, phase: _Optional[_Union[ErasurePhase, str]] = ..., epoch: _Optional[int] = ..., materials: _Optional[int] = ..., destroyed_versions: _Optional[int] = ..., certificates: _Optional[int] = ..., last_complete_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., from_epoch: _Optional[int] = ..., to_epoch: _Optional[int] = ..., start_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., started_by: _Optional[str] = ..., reason: _Optional[str] = ..., total: _Optional[int] = ..., remaining: _Optional[int] = ..., members: _Optional[_Iterable[_Union[ErasureMember, _Mapping]]] = ..., skipped_listeners: _Optional[_Iterable[str]] = ...) -> None: ...
+    def __init__(self, phase: _Optional[_Union[ErasurePhase, str]] = ..., epoch: _Optional[int] = ..., materials: _Optional[int] = ..., destroyed_versions: _Optional[int] = ..., certificates: _Optional[int] = ..., last_complete_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., from_epoch: _Optional[int] = ..., to_epoch: _Optional[int] = ..., start_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., started_by: _Optional[str] = ..., reason: _Optional[str] = ..., total: _Optional[int] = ..., remaining: _Optional[int] = ..., members: _Optional[_Iterable[_Union[ErasureMember, _Mapping]]] = ..., skipped_listeners: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class ErasureMember(_message.Message):
     __slots__ = ("node", "holds_secret", "attestation")
@@ -66,7 +69,7 @@ class ErasureMember(_message.Message):
     node: str
     holds_secret: bool
     attestation: Attestation
-    def __init__(self, node: _Optional[str] = ..., holds_secret: bool = ..., attestation: _Optional[_Union[Attestation, _Mapping]] = ...) -> None: ...
+    def __init__(self, node: _Optional[str] = ..., holds_secret: _Optional[bool] = ..., attestation: _Optional[_Union[Attestation, _Mapping]] = ...) -> None: ...
 
 class Attestation(_message.Message):
     __slots__ = ("node", "time", "snapshot_index", "first_log_index")
@@ -78,7 +81,7 @@ class Attestation(_message.Message):
     time: _timestamp_pb2.Timestamp
     snapshot_index: int
     first_log_index: int
-    def __init__(self, node: _Optional[str] = ..., time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., snapshot_index: _Optional[int] = ..., first_log_index: _Optional[int] = ...) -> None: ...
+    def __init__(self, node: _Optional[str] = ..., time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., snapshot_index: _Optional[int] = ..., first_log_index: _Optional[int] = ...) -> None: ...
 
 class ErasureCertificate(_message.Message):
     __slots__ = ("number", "epoch", "start_time", "turn_time", "complete_time", "started_by", "reason", "destroyed_versions", "rewrapped", "attestations", "skipped_listeners", "forgotten_archives")
@@ -106,7 +109,7 @@ class ErasureCertificate(_message.Message):
     attestations: _containers.RepeatedCompositeFieldContainer[Attestation]
     skipped_listeners: _containers.RepeatedScalarFieldContainer[str]
     forgotten_archives: _containers.RepeatedScalarFieldContainer[str]
-    def __init__(self, number: _Optional[int] = ..., epoch: _Optional[int] = ..., start_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., turn_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., complete_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., started_by: _Optional[str] = ..., reason: _Optional[str] = ..., destroyed_versions: _Optional[int] = ..., rewrapped: _Optional[int] = ..., attestations: _Optional[_Iterable[_Union[Attestation, _Mapping]]] = ..., skipped_listeners: _Optional[_Iterable[str]] = ..., forgotten_archives: _Optional[_Iterable[str]] = ...) -> None: ...
+    def __init__(self, number: _Optional[int] = ..., epoch: _Optional[int] = ..., start_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., turn_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., complete_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., started_by: _Optional[str] = ..., reason: _Optional[str] = ..., destroyed_versions: _Optional[int] = ..., rewrapped: _Optional[int] = ..., attestations: _Optional[_Iterable[_Union[Attestation, _Mapping]]] = ..., skipped_listeners: _Optional[_Iterable[str]] = ..., forgotten_archives: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class FinalizeDestructionRequest(_message.Message):
     __slots__ = ("reason", "request_id")

@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import duration_pb2 as _duration_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
@@ -9,7 +11,8 @@ from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -96,7 +99,7 @@ class RecordDrillRequest(_message.Message):
     request_id: str
     damaged_archive_id: str
     recovery_key: str
-    def __init__(self, exercise: _Optional[str] = ..., outcome: _Optional[_Union[DrillOutcome, str]] = ..., start_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., duration: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., participants: _Optional[str] = ..., findings: _Optional[str] = ..., request_id: _Optional[str] = ..., damaged_archive_id: _Optional[str] = ..., recovery_key: _Optional[str] = ...) -> None: ...
+    def __init__(self, exercise: _Optional[str] = ..., outcome: _Optional[_Union[DrillOutcome, str]] = ..., start_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., duration: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., participants: _Optional[str] = ..., findings: _Optional[str] = ..., request_id: _Optional[str] = ..., damaged_archive_id: _Optional[str] = ..., recovery_key: _Optional[str] = ...) -> None: ...
 
 class RecordDrillResponse(_message.Message):
     __slots__ = ("record",)

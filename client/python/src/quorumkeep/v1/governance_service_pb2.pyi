@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import duration_pb2 as _duration_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
@@ -9,7 +11,8 @@ from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -67,7 +70,7 @@ class NamespacePolicy(_message.Message):
     max_lease: _duration_pb2.Duration
     max_keys: int
     managed_by: str
-    def __init__(self, algorithms: _Optional[_Iterable[_Union[_resources_pb2.KeyAlgorithm, str]]] = ..., minimum_strength_bits: _Optional[int] = ..., required_approvals: _Optional[_Iterable[_Union[RequiredApprovals, _Mapping]]] = ..., proposal_lifetime: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., max_lease: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., max_keys: _Optional[int] = ..., managed_by: _Optional[str] = ...) -> None: ...
+    def __init__(self, algorithms: _Optional[_Iterable[_Union[_resources_pb2.KeyAlgorithm, str]]] = ..., minimum_strength_bits: _Optional[int] = ..., required_approvals: _Optional[_Iterable[_Union[RequiredApprovals, _Mapping]]] = ..., proposal_lifetime: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., max_lease: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., max_keys: _Optional[int] = ..., managed_by: _Optional[str] = ...) -> None: ...
 
 class RequiredApprovals(_message.Message):
     __slots__ = ("operation", "count")
@@ -95,7 +98,7 @@ class Approval(_message.Message):
     TIME_FIELD_NUMBER: _ClassVar[int]
     principal: str
     time: _timestamp_pb2.Timestamp
-    def __init__(self, principal: _Optional[str] = ..., time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, principal: _Optional[str] = ..., time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class Proposal(_message.Message):
     __slots__ = ("name", "action", "reason", "proposer", "create_time", "expire_time", "approvals", "required_approvals", "state", "close_time", "closer")
@@ -121,7 +124,7 @@ class Proposal(_message.Message):
     state: ProposalState
     close_time: _timestamp_pb2.Timestamp
     closer: str
-    def __init__(self, name: _Optional[str] = ..., action: _Optional[_Union[GuardedAction, _Mapping]] = ..., reason: _Optional[str] = ..., proposer: _Optional[str] = ..., create_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., expire_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., approvals: _Optional[_Iterable[_Union[Approval, _Mapping]]] = ..., required_approvals: _Optional[int] = ..., state: _Optional[_Union[ProposalState, str]] = ..., close_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., closer: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., action: _Optional[_Union[GuardedAction, _Mapping]] = ..., reason: _Optional[str] = ..., proposer: _Optional[str] = ..., create_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., expire_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., approvals: _Optional[_Iterable[_Union[Approval, _Mapping]]] = ..., required_approvals: _Optional[int] = ..., state: _Optional[_Union[ProposalState, str]] = ..., close_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., closer: _Optional[str] = ...) -> None: ...
 
 class SetNamespacePolicyRequest(_message.Message):
     __slots__ = ("name", "policy", "reason", "proposal", "request_id")
@@ -155,7 +158,7 @@ class GetNamespacePolicyResponse(_message.Message):
     SET_FIELD_NUMBER: _ClassVar[int]
     policy: NamespacePolicy
     set: bool
-    def __init__(self, policy: _Optional[_Union[NamespacePolicy, _Mapping]] = ..., set: bool = ...) -> None: ...
+    def __init__(self, policy: _Optional[_Union[NamespacePolicy, _Mapping]] = ..., set: _Optional[bool] = ...) -> None: ...
 
 class ListNamespacePoliciesRequest(_message.Message):
     __slots__ = ("page_size", "page_token")
@@ -193,7 +196,7 @@ class CreateProposalRequest(_message.Message):
     reason: str
     lifetime: _duration_pb2.Duration
     request_id: str
-    def __init__(self, proposal_id: _Optional[str] = ..., action: _Optional[_Union[GuardedAction, _Mapping]] = ..., reason: _Optional[str] = ..., lifetime: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., request_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, proposal_id: _Optional[str] = ..., action: _Optional[_Union[GuardedAction, _Mapping]] = ..., reason: _Optional[str] = ..., lifetime: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class CreateProposalResponse(_message.Message):
     __slots__ = ("proposal",)

@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
 from quorumkeep.v1 import feature_level_pb2 as _feature_level_pb2
@@ -10,7 +12,8 @@ from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -45,7 +48,7 @@ class Grant(_message.Message):
     conditions: GrantConditions
     role: str
     managed_by: str
-    def __init__(self, name: _Optional[str] = ..., principal: _Optional[str] = ..., resource: _Optional[str] = ..., permissions: _Optional[_Iterable[_Union[_permission_pb2.Permission, str]]] = ..., effect: _Optional[_Union[Effect, str]] = ..., create_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., creator: _Optional[str] = ..., conditions: _Optional[_Union[GrantConditions, _Mapping]] = ..., role: _Optional[str] = ..., managed_by: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., principal: _Optional[str] = ..., resource: _Optional[str] = ..., permissions: _Optional[_Iterable[_Union[_permission_pb2.Permission, str]]] = ..., effect: _Optional[_Union[Effect, str]] = ..., create_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., creator: _Optional[str] = ..., conditions: _Optional[_Union[GrantConditions, _Mapping]] = ..., role: _Optional[str] = ..., managed_by: _Optional[str] = ...) -> None: ...
 
 class GrantConditions(_message.Message):
     __slots__ = ("expire_time", "hours", "networks", "associated_data", "uses_per_day")
@@ -59,7 +62,7 @@ class GrantConditions(_message.Message):
     networks: _containers.RepeatedScalarFieldContainer[str]
     associated_data: _containers.RepeatedScalarFieldContainer[str]
     uses_per_day: int
-    def __init__(self, expire_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., hours: _Optional[_Iterable[str]] = ..., networks: _Optional[_Iterable[str]] = ..., associated_data: _Optional[_Iterable[str]] = ..., uses_per_day: _Optional[int] = ...) -> None: ...
+    def __init__(self, expire_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., hours: _Optional[_Iterable[str]] = ..., networks: _Optional[_Iterable[str]] = ..., associated_data: _Optional[_Iterable[str]] = ..., uses_per_day: _Optional[int] = ...) -> None: ...
 
 class CreateGrantRequest(_message.Message):
     __slots__ = ("grant_id", "principal", "resource", "permissions", "effect", "request_id", "conditions", "role", "managed_by", "replace", "proposal", "reason")
@@ -87,7 +90,7 @@ class CreateGrantRequest(_message.Message):
     replace: bool
     proposal: str
     reason: str
-    def __init__(self, grant_id: _Optional[str] = ..., principal: _Optional[str] = ..., resource: _Optional[str] = ..., permissions: _Optional[_Iterable[_Union[_permission_pb2.Permission, str]]] = ..., effect: _Optional[_Union[Effect, str]] = ..., request_id: _Optional[str] = ..., conditions: _Optional[_Union[GrantConditions, _Mapping]] = ..., role: _Optional[str] = ..., managed_by: _Optional[str] = ..., replace: bool = ..., proposal: _Optional[str] = ..., reason: _Optional[str] = ...) -> None: ...
+    def __init__(self, grant_id: _Optional[str] = ..., principal: _Optional[str] = ..., resource: _Optional[str] = ..., permissions: _Optional[_Iterable[_Union[_permission_pb2.Permission, str]]] = ..., effect: _Optional[_Union[Effect, str]] = ..., request_id: _Optional[str] = ..., conditions: _Optional[_Union[GrantConditions, _Mapping]] = ..., role: _Optional[str] = ..., managed_by: _Optional[str] = ..., replace: _Optional[bool] = ..., proposal: _Optional[str] = ..., reason: _Optional[str] = ...) -> None: ...
 
 class CreateGrantResponse(_message.Message):
     __slots__ = ("grant", "offsite", "warnings")
@@ -149,7 +152,7 @@ class Role(_message.Message):
     description: str
     permissions: _containers.RepeatedScalarFieldContainer[_permission_pb2.Permission]
     managed_by: str
-    def __init__(self, name: _Optional[str] = ..., built_in: bool = ..., description: _Optional[str] = ..., permissions: _Optional[_Iterable[_Union[_permission_pb2.Permission, str]]] = ..., managed_by: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., built_in: _Optional[bool] = ..., description: _Optional[str] = ..., permissions: _Optional[_Iterable[_Union[_permission_pb2.Permission, str]]] = ..., managed_by: _Optional[str] = ...) -> None: ...
 
 class CreateRoleRequest(_message.Message):
     __slots__ = ("role_id", "permissions", "description", "managed_by", "request_id")
@@ -251,7 +254,7 @@ class GetCallerResponse(_message.Message):
     groups: _containers.RepeatedScalarFieldContainer[str]
     access: _containers.RepeatedCompositeFieldContainer[ResourceAccess]
     truncated: bool
-    def __init__(self, principal: _Optional[str] = ..., groups: _Optional[_Iterable[str]] = ..., access: _Optional[_Iterable[_Union[ResourceAccess, _Mapping]]] = ..., truncated: bool = ...) -> None: ...
+    def __init__(self, principal: _Optional[str] = ..., groups: _Optional[_Iterable[str]] = ..., access: _Optional[_Iterable[_Union[ResourceAccess, _Mapping]]] = ..., truncated: _Optional[bool] = ...) -> None: ...
 
 class ResourceAccess(_message.Message):
     __slots__ = ("resource", "permissions")

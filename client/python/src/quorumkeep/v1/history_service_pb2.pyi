@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
 from quorumkeep.v1 import audit_service_pb2 as _audit_service_pb2
@@ -11,7 +13,8 @@ from quorumkeep.v1 import resources_pb2 as _resources_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -21,7 +24,7 @@ class Moment(_message.Message):
     SEQUENCE_FIELD_NUMBER: _ClassVar[int]
     time: _timestamp_pb2.Timestamp
     sequence: int
-    def __init__(self, time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., sequence: _Optional[int] = ...) -> None: ...
+    def __init__(self, time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., sequence: _Optional[int] = ...) -> None: ...
 
 class GetKeyAtRequest(_message.Message):
     __slots__ = ("name", "at")
@@ -45,7 +48,7 @@ class GetKeyAtResponse(_message.Message):
     grants_truncated: bool
     time: _timestamp_pb2.Timestamp
     last_event_sequence: int
-    def __init__(self, key: _Optional[_Union[_resources_pb2.Key, _Mapping]] = ..., version: _Optional[_Union[_resources_pb2.KeyVersion, _Mapping]] = ..., grants: _Optional[_Iterable[_Union[_grant_service_pb2.Grant, _Mapping]]] = ..., grants_truncated: bool = ..., time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_event_sequence: _Optional[int] = ...) -> None: ...
+    def __init__(self, key: _Optional[_Union[_resources_pb2.Key, _Mapping]] = ..., version: _Optional[_Union[_resources_pb2.KeyVersion, _Mapping]] = ..., grants: _Optional[_Iterable[_Union[_grant_service_pb2.Grant, _Mapping]]] = ..., grants_truncated: _Optional[bool] = ..., time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., last_event_sequence: _Optional[int] = ...) -> None: ...
 
 class ListKeyEventsRequest(_message.Message):
     __slots__ = ("name", "page_size", "page_token")
@@ -79,7 +82,7 @@ class KeyEvent(_message.Message):
     version: int
     principal: str
     details: _containers.RepeatedCompositeFieldContainer[_audit_service_pb2.AuditDetail]
-    def __init__(self, type: _Optional[str] = ..., time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., sequence: _Optional[int] = ..., version: _Optional[int] = ..., principal: _Optional[str] = ..., details: _Optional[_Iterable[_Union[_audit_service_pb2.AuditDetail, _Mapping]]] = ...) -> None: ...
+    def __init__(self, type: _Optional[str] = ..., time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., sequence: _Optional[int] = ..., version: _Optional[int] = ..., principal: _Optional[str] = ..., details: _Optional[_Iterable[_Union[_audit_service_pb2.AuditDetail, _Mapping]]] = ...) -> None: ...
 
 class CheckAccessRequest(_message.Message):
     __slots__ = ("principal", "name", "permission", "at", "source_address", "associated_data", "groups")
@@ -111,7 +114,7 @@ class CheckAccessResponse(_message.Message):
     detail: str
     grants: _containers.RepeatedCompositeFieldContainer[_grant_service_pb2.Grant]
     time: _timestamp_pb2.Timestamp
-    def __init__(self, allowed: bool = ..., reason: _Optional[str] = ..., detail: _Optional[str] = ..., grants: _Optional[_Iterable[_Union[_grant_service_pb2.Grant, _Mapping]]] = ..., time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, allowed: _Optional[bool] = ..., reason: _Optional[str] = ..., detail: _Optional[str] = ..., grants: _Optional[_Iterable[_Union[_grant_service_pb2.Grant, _Mapping]]] = ..., time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class ListRecipientsRequest(_message.Message):
     __slots__ = ("name", "page_token")
@@ -137,7 +140,7 @@ class Recipient(_message.Message):
     first_sequence: int
     last_sequence: int
     lease_expire_time: _timestamp_pb2.Timestamp
-    def __init__(self, principal: _Optional[str] = ..., count: _Optional[int] = ..., first_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., first_sequence: _Optional[int] = ..., last_sequence: _Optional[int] = ..., lease_expire_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, principal: _Optional[str] = ..., count: _Optional[int] = ..., first_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., last_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., first_sequence: _Optional[int] = ..., last_sequence: _Optional[int] = ..., lease_expire_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class ListRecipientsResponse(_message.Message):
     __slots__ = ("recipients", "next_page_token", "from_sequence", "to_sequence", "end_sequence", "deleted_records", "coverage")
@@ -167,7 +170,7 @@ class ListKeyUsesRequest(_message.Message):
     start_time: _timestamp_pb2.Timestamp
     end_time: _timestamp_pb2.Timestamp
     page_token: str
-    def __init__(self, name: _Optional[str] = ..., start_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., end_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., page_token: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., start_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., end_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., page_token: _Optional[str] = ...) -> None: ...
 
 class KeyUse(_message.Message):
     __slots__ = ("principal", "version", "operation", "received", "protects", "count", "first_time", "last_time", "last_sequence", "lease_expire_time")
@@ -191,7 +194,7 @@ class KeyUse(_message.Message):
     last_time: _timestamp_pb2.Timestamp
     last_sequence: int
     lease_expire_time: _timestamp_pb2.Timestamp
-    def __init__(self, principal: _Optional[str] = ..., version: _Optional[int] = ..., operation: _Optional[str] = ..., received: bool = ..., protects: bool = ..., count: _Optional[int] = ..., first_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_sequence: _Optional[int] = ..., lease_expire_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, principal: _Optional[str] = ..., version: _Optional[int] = ..., operation: _Optional[str] = ..., received: _Optional[bool] = ..., protects: _Optional[bool] = ..., count: _Optional[int] = ..., first_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., last_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., last_sequence: _Optional[int] = ..., lease_expire_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class DailyUses(_message.Message):
     __slots__ = ("day", "count")
@@ -199,7 +202,7 @@ class DailyUses(_message.Message):
     COUNT_FIELD_NUMBER: _ClassVar[int]
     day: _timestamp_pb2.Timestamp
     count: int
-    def __init__(self, day: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., count: _Optional[int] = ...) -> None: ...
+    def __init__(self, day: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., count: _Optional[int] = ...) -> None: ...
 
 class ListKeyUsesResponse(_message.Message):
     __slots__ = ("uses", "days", "next_page_token", "to_sequence", "end_sequence", "held_since_time", "coverage")
@@ -217,7 +220,7 @@ class ListKeyUsesResponse(_message.Message):
     end_sequence: int
     held_since_time: _timestamp_pb2.Timestamp
     coverage: _audit_service_pb2.AnswerCoverage
-    def __init__(self, uses: _Optional[_Iterable[_Union[KeyUse, _Mapping]]] = ..., days: _Optional[_Iterable[_Union[DailyUses, _Mapping]]] = ..., next_page_token: _Optional[str] = ..., to_sequence: _Optional[int] = ..., end_sequence: _Optional[int] = ..., held_since_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., coverage: _Optional[_Union[_audit_service_pb2.AnswerCoverage, _Mapping]] = ...) -> None: ...
+    def __init__(self, uses: _Optional[_Iterable[_Union[KeyUse, _Mapping]]] = ..., days: _Optional[_Iterable[_Union[DailyUses, _Mapping]]] = ..., next_page_token: _Optional[str] = ..., to_sequence: _Optional[int] = ..., end_sequence: _Optional[int] = ..., held_since_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., coverage: _Optional[_Union[_audit_service_pb2.AnswerCoverage, _Mapping]] = ...) -> None: ...
 
 class DryRunGrantRequest(_message.Message):
     __slots__ = ("create", "revoke", "from_sequence", "to_sequence", "max_examples", "page_token")
@@ -279,7 +282,7 @@ class DryRunExample(_message.Message):
     recorded: _audit_service_pb2.Decision
     would_be_allowed: bool
     reason: str
-    def __init__(self, sequence: _Optional[int] = ..., time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., principal: _Optional[str] = ..., operation: _Optional[str] = ..., resource: _Optional[str] = ..., version: _Optional[int] = ..., recorded: _Optional[_Union[_audit_service_pb2.Decision, str]] = ..., would_be_allowed: bool = ..., reason: _Optional[str] = ...) -> None: ...
+    def __init__(self, sequence: _Optional[int] = ..., time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., principal: _Optional[str] = ..., operation: _Optional[str] = ..., resource: _Optional[str] = ..., version: _Optional[int] = ..., recorded: _Optional[_Union[_audit_service_pb2.Decision, str]] = ..., would_be_allowed: _Optional[bool] = ..., reason: _Optional[str] = ...) -> None: ...
 
 class ListAuditSumsRequest(_message.Message):
     __slots__ = ("start_time", "end_time", "principal", "refused_only", "recipients_of", "page_token")
@@ -295,7 +298,7 @@ class ListAuditSumsRequest(_message.Message):
     refused_only: bool
     recipients_of: str
     page_token: str
-    def __init__(self, start_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., end_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., principal: _Optional[str] = ..., refused_only: bool = ..., recipients_of: _Optional[str] = ..., page_token: _Optional[str] = ...) -> None: ...
+    def __init__(self, start_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., end_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., principal: _Optional[str] = ..., refused_only: _Optional[bool] = ..., recipients_of: _Optional[str] = ..., page_token: _Optional[str] = ...) -> None: ...
 
 class RequestSum(_message.Message):
     __slots__ = ("first", "count", "last_sequence", "last_time", "last_source", "coarse")
@@ -311,7 +314,7 @@ class RequestSum(_message.Message):
     last_time: _timestamp_pb2.Timestamp
     last_source: str
     coarse: bool
-    def __init__(self, first: _Optional[_Union[_audit_service_pb2.AuditRecord, _Mapping]] = ..., count: _Optional[int] = ..., last_sequence: _Optional[int] = ..., last_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_source: _Optional[str] = ..., coarse: bool = ...) -> None: ...
+    def __init__(self, first: _Optional[_Union[_audit_service_pb2.AuditRecord, _Mapping]] = ..., count: _Optional[int] = ..., last_sequence: _Optional[int] = ..., last_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., last_source: _Optional[str] = ..., coarse: _Optional[bool] = ...) -> None: ...
 
 class ListAuditSumsResponse(_message.Message):
     __slots__ = ("sums", "next_page_token", "to_sequence", "end_sequence", "coverage")

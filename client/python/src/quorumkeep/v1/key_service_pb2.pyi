@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import duration_pb2 as _duration_pb2
 from google.protobuf import field_mask_pb2 as _field_mask_pb2
@@ -11,7 +13,8 @@ from quorumkeep.v1 import resources_pb2 as _resources_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -82,7 +85,7 @@ class CreateKeyRequest(_message.Message):
     registered: bool
     import_target: str
     managed_by: str
-    def __init__(self, parent: _Optional[str] = ..., key_id: _Optional[str] = ..., algorithm: _Optional[_Union[_resources_pb2.KeyAlgorithm, str]] = ..., pre_active: bool = ..., originator_usage_period: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., recipient_usage_period: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., labels: _Optional[_Mapping[str, str]] = ..., request_id: _Optional[str] = ..., usages: _Optional[_Iterable[_Union[_resources_pb2.KeyUsage, str]]] = ..., activation_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., without_end: bool = ..., owner: _Optional[str] = ..., description: _Optional[str] = ..., deletable: bool = ..., exportable: bool = ..., mirrored: bool = ..., rotation_policy: _Optional[_Union[_resources_pb2.RotationPolicy, _Mapping]] = ..., usage_budget: _Optional[_Union[_resources_pb2.UsageBudget, _Mapping]] = ..., reason: _Optional[str] = ..., sealed_material: _Optional[bytes] = ..., traits: _Optional[_Union[_resources_pb2.KeyTraits, _Mapping]] = ..., version_limits: _Optional[_Union[_resources_pb2.VersionLimits, _Mapping]] = ..., compact_ciphertexts: bool = ..., first_version: _Optional[int] = ..., attributes: _Optional[_Iterable[_Union[_resources_pb2.Attribute, _Mapping]]] = ..., material: _Optional[bytes] = ..., registered: bool = ..., import_target: _Optional[str] = ..., managed_by: _Optional[str] = ...) -> None: ...
+    def __init__(self, parent: _Optional[str] = ..., key_id: _Optional[str] = ..., algorithm: _Optional[_Union[_resources_pb2.KeyAlgorithm, str]] = ..., pre_active: _Optional[bool] = ..., originator_usage_period: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., recipient_usage_period: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., labels: _Optional[_Mapping[str, str]] = ..., request_id: _Optional[str] = ..., usages: _Optional[_Iterable[_Union[_resources_pb2.KeyUsage, str]]] = ..., activation_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., without_end: _Optional[bool] = ..., owner: _Optional[str] = ..., description: _Optional[str] = ..., deletable: _Optional[bool] = ..., exportable: _Optional[bool] = ..., mirrored: _Optional[bool] = ..., rotation_policy: _Optional[_Union[_resources_pb2.RotationPolicy, _Mapping]] = ..., usage_budget: _Optional[_Union[_resources_pb2.UsageBudget, _Mapping]] = ..., reason: _Optional[str] = ..., sealed_material: _Optional[bytes] = ..., traits: _Optional[_Union[_resources_pb2.KeyTraits, _Mapping]] = ..., version_limits: _Optional[_Union[_resources_pb2.VersionLimits, _Mapping]] = ..., compact_ciphertexts: _Optional[bool] = ..., first_version: _Optional[int] = ..., attributes: _Optional[_Iterable[_Union[_resources_pb2.Attribute, _Mapping]]] = ..., material: _Optional[bytes] = ..., registered: _Optional[bool] = ..., import_target: _Optional[str] = ..., managed_by: _Optional[str] = ...) -> None: ...
 
 class CreateKeyResponse(_message.Message):
     __slots__ = ("key", "offsite")
@@ -118,7 +121,7 @@ class GetKeyRequest(_message.Message):
     ALLOW_STALE_FIELD_NUMBER: _ClassVar[int]
     name: str
     allow_stale: bool
-    def __init__(self, name: _Optional[str] = ..., allow_stale: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., allow_stale: _Optional[bool] = ...) -> None: ...
 
 class GetKeyResponse(_message.Message):
     __slots__ = ("key", "version", "skipped_versions", "next_version", "following_version", "read_time", "last_use_warning")
@@ -136,7 +139,7 @@ class GetKeyResponse(_message.Message):
     following_version: int
     read_time: _timestamp_pb2.Timestamp
     last_use_warning: str
-    def __init__(self, key: _Optional[_Union[_resources_pb2.Key, _Mapping]] = ..., version: _Optional[_Union[_resources_pb2.KeyVersion, _Mapping]] = ..., skipped_versions: _Optional[int] = ..., next_version: _Optional[int] = ..., following_version: _Optional[int] = ..., read_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_use_warning: _Optional[str] = ...) -> None: ...
+    def __init__(self, key: _Optional[_Union[_resources_pb2.Key, _Mapping]] = ..., version: _Optional[_Union[_resources_pb2.KeyVersion, _Mapping]] = ..., skipped_versions: _Optional[int] = ..., next_version: _Optional[int] = ..., following_version: _Optional[int] = ..., read_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., last_use_warning: _Optional[str] = ...) -> None: ...
 
 class FindVersionsRequest(_message.Message):
     __slots__ = ("parent", "attributes", "page_size", "page_token", "without_attributes")
@@ -150,7 +153,7 @@ class FindVersionsRequest(_message.Message):
     page_size: int
     page_token: str
     without_attributes: bool
-    def __init__(self, parent: _Optional[str] = ..., attributes: _Optional[_Iterable[_Union[_resources_pb2.Attribute, _Mapping]]] = ..., page_size: _Optional[int] = ..., page_token: _Optional[str] = ..., without_attributes: bool = ...) -> None: ...
+    def __init__(self, parent: _Optional[str] = ..., attributes: _Optional[_Iterable[_Union[_resources_pb2.Attribute, _Mapping]]] = ..., page_size: _Optional[int] = ..., page_token: _Optional[str] = ..., without_attributes: _Optional[bool] = ...) -> None: ...
 
 class FindVersionsResponse(_message.Message):
     __slots__ = ("versions", "next_page_token", "read_time")
@@ -160,7 +163,7 @@ class FindVersionsResponse(_message.Message):
     versions: _containers.RepeatedCompositeFieldContainer[FoundVersion]
     next_page_token: str
     read_time: _timestamp_pb2.Timestamp
-    def __init__(self, versions: _Optional[_Iterable[_Union[FoundVersion, _Mapping]]] = ..., next_page_token: _Optional[str] = ..., read_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, versions: _Optional[_Iterable[_Union[FoundVersion, _Mapping]]] = ..., next_page_token: _Optional[str] = ..., read_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class FoundVersion(_message.Message):
     __slots__ = ("key", "version")
@@ -210,7 +213,7 @@ class ListKeysRequest(_message.Message):
     with_dates: bool
     due_before: _timestamp_pb2.Timestamp
     unused_since: _timestamp_pb2.Timestamp
-    def __init__(self, parent: _Optional[str] = ..., page_size: _Optional[int] = ..., page_token: _Optional[str] = ..., allow_stale: bool = ..., filter: _Optional[str] = ..., order_by: _Optional[str] = ..., with_dates: bool = ..., due_before: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., unused_since: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, parent: _Optional[str] = ..., page_size: _Optional[int] = ..., page_token: _Optional[str] = ..., allow_stale: _Optional[bool] = ..., filter: _Optional[str] = ..., order_by: _Optional[str] = ..., with_dates: _Optional[bool] = ..., due_before: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., unused_since: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class ListKeysResponse(_message.Message):
     __slots__ = ("keys", "next_page_token", "dates", "warnings")
@@ -238,7 +241,7 @@ class KeyDates(_message.Message):
     names: _containers.RepeatedScalarFieldContainer[str]
     older_versions_in_service: _containers.RepeatedScalarFieldContainer[int]
     kmip_state: _resources_pb2.KeyState
-    def __init__(self, last_use_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., due_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., due: _Optional[str] = ..., names: _Optional[_Iterable[str]] = ..., older_versions_in_service: _Optional[_Iterable[int]] = ..., kmip_state: _Optional[_Union[_resources_pb2.KeyState, str]] = ...) -> None: ...
+    def __init__(self, last_use_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., due_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., due: _Optional[str] = ..., names: _Optional[_Iterable[str]] = ..., older_versions_in_service: _Optional[_Iterable[int]] = ..., kmip_state: _Optional[_Union[_resources_pb2.KeyState, str]] = ...) -> None: ...
 
 class ListNamespacesRequest(_message.Message):
     __slots__ = ("page_size", "page_token", "with_details", "declared_only")
@@ -250,7 +253,7 @@ class ListNamespacesRequest(_message.Message):
     page_token: str
     with_details: bool
     declared_only: bool
-    def __init__(self, page_size: _Optional[int] = ..., page_token: _Optional[str] = ..., with_details: bool = ..., declared_only: bool = ...) -> None: ...
+    def __init__(self, page_size: _Optional[int] = ..., page_token: _Optional[str] = ..., with_details: _Optional[bool] = ..., declared_only: _Optional[bool] = ...) -> None: ...
 
 class ListNamespacesResponse(_message.Message):
     __slots__ = ("namespaces", "next_page_token")
@@ -279,7 +282,7 @@ class Namespace(_message.Message):
     description: str
     labels: _containers.ScalarMap[str, str]
     in_use: bool
-    def __init__(self, name: _Optional[str] = ..., declared: bool = ..., description: _Optional[str] = ..., labels: _Optional[_Mapping[str, str]] = ..., in_use: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., declared: _Optional[bool] = ..., description: _Optional[str] = ..., labels: _Optional[_Mapping[str, str]] = ..., in_use: _Optional[bool] = ...) -> None: ...
 
 class GetNamespaceRequest(_message.Message):
     __slots__ = ("name",)
@@ -384,7 +387,7 @@ class ExtendKeyVersionRequest(_message.Message):
     without_end: bool
     reason: str
     request_id: str
-    def __init__(self, name: _Optional[str] = ..., deactivation_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., without_end: bool = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., deactivation_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., without_end: _Optional[bool] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class ExtendKeyVersionResponse(_message.Message):
     __slots__ = ("key", "version", "offsite")
@@ -444,7 +447,7 @@ class RevokeKeyRequest(_message.Message):
     compromise_time: _timestamp_pb2.Timestamp
     request_id: str
     comment: str
-    def __init__(self, name: _Optional[str] = ..., reason: _Optional[_Union[_resources_pb2.RevocationReason, str]] = ..., compromise_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., request_id: _Optional[str] = ..., comment: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., reason: _Optional[_Union[_resources_pb2.RevocationReason, str]] = ..., compromise_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., request_id: _Optional[str] = ..., comment: _Optional[str] = ...) -> None: ...
 
 class RevokeKeyResponse(_message.Message):
     __slots__ = ("key", "offsite")
@@ -486,7 +489,7 @@ class ScheduleDestructionRequest(_message.Message):
     reason: str
     request_id: str
     etag: str
-    def __init__(self, name: _Optional[str] = ..., after: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., etag: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., after: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., etag: _Optional[str] = ...) -> None: ...
 
 class ScheduleDestructionResponse(_message.Message):
     __slots__ = ("key", "version", "offsite")
@@ -574,7 +577,7 @@ class SetAliasRequest(_message.Message):
     replace: bool
     request_id: str
     managed_by: str
-    def __init__(self, parent: _Optional[str] = ..., alias_id: _Optional[str] = ..., key_id: _Optional[str] = ..., replace: bool = ..., request_id: _Optional[str] = ..., managed_by: _Optional[str] = ...) -> None: ...
+    def __init__(self, parent: _Optional[str] = ..., alias_id: _Optional[str] = ..., key_id: _Optional[str] = ..., replace: _Optional[bool] = ..., request_id: _Optional[str] = ..., managed_by: _Optional[str] = ...) -> None: ...
 
 class SetAliasResponse(_message.Message):
     __slots__ = ()

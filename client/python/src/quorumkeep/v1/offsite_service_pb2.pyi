@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import duration_pb2 as _duration_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
@@ -8,7 +10,8 @@ from quorumkeep.v1 import resources_pb2 as _resources_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -50,7 +53,7 @@ class OffsiteStatus(_message.Message):
     key_loss: SiteLoss
     change_loss: SiteLoss
     forgotten_copies: _containers.RepeatedCompositeFieldContainer[OffsiteCopy]
-    def __init__(self, copies: _Optional[_Iterable[_Union[OffsiteCopy, _Mapping]]] = ..., required_copies: _Optional[int] = ..., confirmed_sequence: _Optional[int] = ..., confirm_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., unconfirmed_records: _Optional[int] = ..., unconfirmed_changes: bool = ..., waiting_versions: _Optional[int] = ..., waived_versions: _Optional[int] = ..., unconfirmed_older_versions: bool = ..., waiver_end_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_backup_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_drill_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., removed_recovery_keys: _Optional[_Iterable[str]] = ..., depends_on_local_disk: bool = ..., key_loss: _Optional[_Union[SiteLoss, _Mapping]] = ..., change_loss: _Optional[_Union[SiteLoss, _Mapping]] = ..., forgotten_copies: _Optional[_Iterable[_Union[OffsiteCopy, _Mapping]]] = ...) -> None: ...
+    def __init__(self, copies: _Optional[_Iterable[_Union[OffsiteCopy, _Mapping]]] = ..., required_copies: _Optional[int] = ..., confirmed_sequence: _Optional[int] = ..., confirm_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., unconfirmed_records: _Optional[int] = ..., unconfirmed_changes: _Optional[bool] = ..., waiting_versions: _Optional[int] = ..., waived_versions: _Optional[int] = ..., unconfirmed_older_versions: _Optional[bool] = ..., waiver_end_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., last_backup_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., last_drill_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., removed_recovery_keys: _Optional[_Iterable[str]] = ..., depends_on_local_disk: _Optional[bool] = ..., key_loss: _Optional[_Union[SiteLoss, _Mapping]] = ..., change_loss: _Optional[_Union[SiteLoss, _Mapping]] = ..., forgotten_copies: _Optional[_Iterable[_Union[OffsiteCopy, _Mapping]]] = ...) -> None: ...
 
 class OffsiteCopy(_message.Message):
     __slots__ = ("name", "in_policy", "confirmed_sequence", "confirm_time", "epochs", "location", "local_disk", "recovery_keys", "problem", "archive_id", "highest_sequence")
@@ -76,7 +79,7 @@ class OffsiteCopy(_message.Message):
     problem: str
     archive_id: str
     highest_sequence: int
-    def __init__(self, name: _Optional[str] = ..., in_policy: bool = ..., confirmed_sequence: _Optional[int] = ..., confirm_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., epochs: _Optional[_Iterable[int]] = ..., location: _Optional[str] = ..., local_disk: bool = ..., recovery_keys: _Optional[_Iterable[str]] = ..., problem: _Optional[str] = ..., archive_id: _Optional[str] = ..., highest_sequence: _Optional[int] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., in_policy: _Optional[bool] = ..., confirmed_sequence: _Optional[int] = ..., confirm_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., epochs: _Optional[_Iterable[int]] = ..., location: _Optional[str] = ..., local_disk: _Optional[bool] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., problem: _Optional[str] = ..., archive_id: _Optional[str] = ..., highest_sequence: _Optional[int] = ...) -> None: ...
 
 class SetOffsitePolicyRequest(_message.Message):
     __slots__ = ("copies", "required_copies", "reason", "proposal", "request_id")
@@ -130,7 +133,7 @@ class ConfirmOffsiteRequest(_message.Message):
     base_checked: bool
     next_base_index: int
     sweep_index: int
-    def __init__(self, archive: _Optional[str] = ..., archive_id: _Optional[str] = ..., cluster_id: _Optional[str] = ..., log_index: _Optional[int] = ..., audit_sequence: _Optional[int] = ..., chain_head: _Optional[bytes] = ..., epochs: _Optional[_Iterable[int]] = ..., damaged: bool = ..., location: _Optional[str] = ..., local_disk: bool = ..., base_index: _Optional[int] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., base_checked: bool = ..., next_base_index: _Optional[int] = ..., sweep_index: _Optional[int] = ...) -> None: ...
+    def __init__(self, archive: _Optional[str] = ..., archive_id: _Optional[str] = ..., cluster_id: _Optional[str] = ..., log_index: _Optional[int] = ..., audit_sequence: _Optional[int] = ..., chain_head: _Optional[bytes] = ..., epochs: _Optional[_Iterable[int]] = ..., damaged: _Optional[bool] = ..., location: _Optional[str] = ..., local_disk: _Optional[bool] = ..., base_index: _Optional[int] = ..., recovery_keys: _Optional[_Iterable[str]] = ..., base_checked: _Optional[bool] = ..., next_base_index: _Optional[int] = ..., sweep_index: _Optional[int] = ...) -> None: ...
 
 class ConfirmOffsiteResponse(_message.Message):
     __slots__ = ("confirmed_sequence", "oldest_needed_epoch", "recovery_keys", "min_base_index", "sweep_index")
@@ -156,13 +159,13 @@ class WaiveOffsitePolicyRequest(_message.Message):
     reason: str
     proposal: str
     request_id: str
-    def __init__(self, duration: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., reason: _Optional[str] = ..., proposal: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, duration: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., reason: _Optional[str] = ..., proposal: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class WaiveOffsitePolicyResponse(_message.Message):
     __slots__ = ("end_time",)
     END_TIME_FIELD_NUMBER: _ClassVar[int]
     end_time: _timestamp_pb2.Timestamp
-    def __init__(self, end_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, end_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class ForgetBackupArchiveRequest(_message.Message):
     __slots__ = ("archive", "reason", "request_id", "proposal")
@@ -188,4 +191,4 @@ class SiteLoss(_message.Message):
     none_lost: bool
     some_lost: bool
     text: str
-    def __init__(self, none_lost: bool = ..., some_lost: bool = ..., text: _Optional[str] = ...) -> None: ...
+    def __init__(self, none_lost: _Optional[bool] = ..., some_lost: _Optional[bool] = ..., text: _Optional[str] = ...) -> None: ...

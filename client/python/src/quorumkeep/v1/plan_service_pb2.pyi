@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import duration_pb2 as _duration_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
@@ -12,7 +14,8 @@ from quorumkeep.v1 import feature_level_pb2 as _feature_level_pb2_1
 from google.protobuf.internal import containers as _containers
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -46,7 +49,7 @@ class ValidateChangesRequest(_message.Message):
     FIELDS_ONLY_FIELD_NUMBER: _ClassVar[int]
     changes: _containers.RepeatedCompositeFieldContainer[PlannedChange]
     fields_only: bool
-    def __init__(self, changes: _Optional[_Iterable[_Union[PlannedChange, _Mapping]]] = ..., fields_only: bool = ...) -> None: ...
+    def __init__(self, changes: _Optional[_Iterable[_Union[PlannedChange, _Mapping]]] = ..., fields_only: _Optional[bool] = ...) -> None: ...
 
 class ValidateChangesResponse(_message.Message):
     __slots__ = ("results", "feature_level", "read_time")
@@ -56,7 +59,7 @@ class ValidateChangesResponse(_message.Message):
     results: _containers.RepeatedCompositeFieldContainer[ChangeValidation]
     feature_level: int
     read_time: _timestamp_pb2.Timestamp
-    def __init__(self, results: _Optional[_Iterable[_Union[ChangeValidation, _Mapping]]] = ..., feature_level: _Optional[int] = ..., read_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, results: _Optional[_Iterable[_Union[ChangeValidation, _Mapping]]] = ..., feature_level: _Optional[int] = ..., read_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class ChangeValidation(_message.Message):
     __slots__ = ("reason", "detail", "field", "normalized", "permission_denied", "approval_required", "warnings", "override")
@@ -76,7 +79,7 @@ class ChangeValidation(_message.Message):
     approval_required: bool
     warnings: _containers.RepeatedScalarFieldContainer[str]
     override: GrantOverride
-    def __init__(self, reason: _Optional[str] = ..., detail: _Optional[str] = ..., field: _Optional[str] = ..., normalized: _Optional[_Union[PlannedChange, _Mapping]] = ..., permission_denied: bool = ..., approval_required: bool = ..., warnings: _Optional[_Iterable[str]] = ..., override: _Optional[_Union[GrantOverride, _Mapping]] = ...) -> None: ...
+    def __init__(self, reason: _Optional[str] = ..., detail: _Optional[str] = ..., field: _Optional[str] = ..., normalized: _Optional[_Union[PlannedChange, _Mapping]] = ..., permission_denied: _Optional[bool] = ..., approval_required: _Optional[bool] = ..., warnings: _Optional[_Iterable[str]] = ..., override: _Optional[_Union[GrantOverride, _Mapping]] = ...) -> None: ...
 
 class GrantOverride(_message.Message):
     __slots__ = ("principal", "time", "reason", "replaced")
@@ -88,7 +91,7 @@ class GrantOverride(_message.Message):
     time: _timestamp_pb2.Timestamp
     reason: str
     replaced: bool
-    def __init__(self, principal: _Optional[str] = ..., time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., reason: _Optional[str] = ..., replaced: bool = ...) -> None: ...
+    def __init__(self, principal: _Optional[str] = ..., time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., reason: _Optional[str] = ..., replaced: _Optional[bool] = ...) -> None: ...
 
 class DryRunChangesRequest(_message.Message):
     __slots__ = ("changes", "period", "page_token")
@@ -98,7 +101,7 @@ class DryRunChangesRequest(_message.Message):
     changes: _containers.RepeatedCompositeFieldContainer[PlannedChange]
     period: _duration_pb2.Duration
     page_token: str
-    def __init__(self, changes: _Optional[_Iterable[_Union[PlannedChange, _Mapping]]] = ..., period: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., page_token: _Optional[str] = ...) -> None: ...
+    def __init__(self, changes: _Optional[_Iterable[_Union[PlannedChange, _Mapping]]] = ..., period: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., page_token: _Optional[str] = ...) -> None: ...
 
 class DryRunChangesResponse(_message.Message):
     __slots__ = ("refused", "next_page_token", "uses", "undecided", "to_sequence", "end_sequence", "held_since_time", "coverage")
@@ -118,7 +121,7 @@ class DryRunChangesResponse(_message.Message):
     end_sequence: int
     held_since_time: _timestamp_pb2.Timestamp
     coverage: _audit_service_pb2.AnswerCoverage
-    def __init__(self, refused: _Optional[_Iterable[_Union[RefusedCaller, _Mapping]]] = ..., next_page_token: _Optional[str] = ..., uses: _Optional[int] = ..., undecided: _Optional[int] = ..., to_sequence: _Optional[int] = ..., end_sequence: _Optional[int] = ..., held_since_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., coverage: _Optional[_Union[_audit_service_pb2.AnswerCoverage, _Mapping]] = ...) -> None: ...
+    def __init__(self, refused: _Optional[_Iterable[_Union[RefusedCaller, _Mapping]]] = ..., next_page_token: _Optional[str] = ..., uses: _Optional[int] = ..., undecided: _Optional[int] = ..., to_sequence: _Optional[int] = ..., end_sequence: _Optional[int] = ..., held_since_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., coverage: _Optional[_Union[_audit_service_pb2.AnswerCoverage, _Mapping]] = ...) -> None: ...
 
 class RefusedCaller(_message.Message):
     __slots__ = ("principal", "operation", "resource", "count", "last_time")
@@ -132,4 +135,4 @@ class RefusedCaller(_message.Message):
     resource: str
     count: int
     last_time: _timestamp_pb2.Timestamp
-    def __init__(self, principal: _Optional[str] = ..., operation: _Optional[str] = ..., resource: _Optional[str] = ..., count: _Optional[int] = ..., last_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, principal: _Optional[str] = ..., operation: _Optional[str] = ..., resource: _Optional[str] = ..., count: _Optional[int] = ..., last_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...

@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.protobuf import duration_pb2 as _duration_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
 from quorumkeep.v1 import feature_level_pb2 as _feature_level_pb2
@@ -6,7 +8,8 @@ from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -174,7 +177,7 @@ class RotationPolicy(_message.Message):
     period: _duration_pb2.Duration
     max_operations: int
     max_bytes: int
-    def __init__(self, period: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., max_operations: _Optional[int] = ..., max_bytes: _Optional[int] = ...) -> None: ...
+    def __init__(self, period: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., max_operations: _Optional[int] = ..., max_bytes: _Optional[int] = ...) -> None: ...
 
 class UsageBudget(_message.Message):
     __slots__ = ("max_operations", "max_bytes")
@@ -198,7 +201,7 @@ class KeyTraits(_message.Message):
     external: bool
     import_only: bool
     standard_aead: bool
-    def __init__(self, mac_secret: bool = ..., derived: bool = ..., convergent: bool = ..., external: bool = ..., import_only: bool = ..., standard_aead: bool = ...) -> None: ...
+    def __init__(self, mac_secret: _Optional[bool] = ..., derived: _Optional[bool] = ..., convergent: _Optional[bool] = ..., external: _Optional[bool] = ..., import_only: _Optional[bool] = ..., standard_aead: _Optional[bool] = ...) -> None: ...
 
 class VersionLimits(_message.Message):
     __slots__ = ("older_versions_protect", "min_protect_version", "min_process_version")
@@ -208,7 +211,7 @@ class VersionLimits(_message.Message):
     older_versions_protect: bool
     min_protect_version: int
     min_process_version: int
-    def __init__(self, older_versions_protect: bool = ..., min_protect_version: _Optional[int] = ..., min_process_version: _Optional[int] = ...) -> None: ...
+    def __init__(self, older_versions_protect: _Optional[bool] = ..., min_protect_version: _Optional[int] = ..., min_process_version: _Optional[int] = ...) -> None: ...
 
 class Key(_message.Message):
     __slots__ = ("name", "algorithm", "state", "current_version", "create_time", "creator", "originator_usage_period", "recipient_usage_period", "labels", "etag", "usages", "owner", "description", "deletable", "exportable", "mirrored", "rotation_policy", "usage_budget", "scheduled_activation_time", "next_rotation_time", "scheduled_destruction_time", "revocation_reason", "compromise_time", "waiting_version", "traits", "version_limits", "compact_ciphertexts", "import_target", "managed_by")
@@ -277,7 +280,7 @@ class Key(_message.Message):
     compact_ciphertexts: bool
     import_target: str
     managed_by: str
-    def __init__(self, name: _Optional[str] = ..., algorithm: _Optional[_Union[KeyAlgorithm, str]] = ..., state: _Optional[_Union[KeyState, str]] = ..., current_version: _Optional[int] = ..., create_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., creator: _Optional[str] = ..., originator_usage_period: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., recipient_usage_period: _Optional[_Union[_duration_pb2.Duration, _Mapping]] = ..., labels: _Optional[_Mapping[str, str]] = ..., etag: _Optional[str] = ..., usages: _Optional[_Iterable[_Union[KeyUsage, str]]] = ..., owner: _Optional[str] = ..., description: _Optional[str] = ..., deletable: bool = ..., exportable: bool = ..., mirrored: bool = ..., rotation_policy: _Optional[_Union[RotationPolicy, _Mapping]] = ..., usage_budget: _Optional[_Union[UsageBudget, _Mapping]] = ..., scheduled_activation_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., next_rotation_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., scheduled_destruction_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., revocation_reason: _Optional[_Union[RevocationReason, str]] = ..., compromise_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., waiting_version: _Optional[int] = ..., traits: _Optional[_Union[KeyTraits, _Mapping]] = ..., version_limits: _Optional[_Union[VersionLimits, _Mapping]] = ..., compact_ciphertexts: bool = ..., import_target: _Optional[str] = ..., managed_by: _Optional[str] = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., algorithm: _Optional[_Union[KeyAlgorithm, str]] = ..., state: _Optional[_Union[KeyState, str]] = ..., current_version: _Optional[int] = ..., create_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., creator: _Optional[str] = ..., originator_usage_period: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., recipient_usage_period: _Optional[_Union[datetime.timedelta, _duration_pb2.Duration, _Mapping]] = ..., labels: _Optional[_Mapping[str, str]] = ..., etag: _Optional[str] = ..., usages: _Optional[_Iterable[_Union[KeyUsage, str]]] = ..., owner: _Optional[str] = ..., description: _Optional[str] = ..., deletable: _Optional[bool] = ..., exportable: _Optional[bool] = ..., mirrored: _Optional[bool] = ..., rotation_policy: _Optional[_Union[RotationPolicy, _Mapping]] = ..., usage_budget: _Optional[_Union[UsageBudget, _Mapping]] = ..., scheduled_activation_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., next_rotation_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., scheduled_destruction_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., revocation_reason: _Optional[_Union[RevocationReason, str]] = ..., compromise_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., waiting_version: _Optional[int] = ..., traits: _Optional[_Union[KeyTraits, _Mapping]] = ..., version_limits: _Optional[_Union[VersionLimits, _Mapping]] = ..., compact_ciphertexts: _Optional[bool] = ..., import_target: _Optional[str] = ..., managed_by: _Optional[str] = ...) -> None: ...
 
 class KeyVersion(_message.Message):
     __slots__ = ("name", "state", "create_time", "activation_time", "protect_stop_time", "deactivation_time", "revocation_reason", "compromise_time", "use_count", "last_use_time", "last_use_sequence", "last_use_principal", "last_use_operation", "protect_operations", "protect_bytes", "scheduled_destruction_time", "waiting", "imported", "attributes", "update_time", "revocation_time", "digests", "kmip_state", "never_exportable")
@@ -329,7 +332,7 @@ class KeyVersion(_message.Message):
     digests: _containers.RepeatedScalarFieldContainer[bytes]
     kmip_state: KeyState
     never_exportable: bool
-    def __init__(self, name: _Optional[str] = ..., state: _Optional[_Union[KeyState, str]] = ..., create_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., activation_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., protect_stop_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., deactivation_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., revocation_reason: _Optional[_Union[RevocationReason, str]] = ..., compromise_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., use_count: _Optional[int] = ..., last_use_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., last_use_sequence: _Optional[int] = ..., last_use_principal: _Optional[str] = ..., last_use_operation: _Optional[str] = ..., protect_operations: _Optional[int] = ..., protect_bytes: _Optional[int] = ..., scheduled_destruction_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., waiting: bool = ..., imported: bool = ..., attributes: _Optional[_Iterable[_Union[Attribute, _Mapping]]] = ..., update_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., revocation_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., digests: _Optional[_Iterable[bytes]] = ..., kmip_state: _Optional[_Union[KeyState, str]] = ..., never_exportable: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., state: _Optional[_Union[KeyState, str]] = ..., create_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., activation_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., protect_stop_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., deactivation_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., revocation_reason: _Optional[_Union[RevocationReason, str]] = ..., compromise_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., use_count: _Optional[int] = ..., last_use_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., last_use_sequence: _Optional[int] = ..., last_use_principal: _Optional[str] = ..., last_use_operation: _Optional[str] = ..., protect_operations: _Optional[int] = ..., protect_bytes: _Optional[int] = ..., scheduled_destruction_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., waiting: _Optional[bool] = ..., imported: _Optional[bool] = ..., attributes: _Optional[_Iterable[_Union[Attribute, _Mapping]]] = ..., update_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., revocation_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., digests: _Optional[_Iterable[bytes]] = ..., kmip_state: _Optional[_Union[KeyState, str]] = ..., never_exportable: _Optional[bool] = ...) -> None: ...
 
 class Attribute(_message.Message):
     __slots__ = ("name", "value", "type", "public_key")
@@ -341,4 +344,4 @@ class Attribute(_message.Message):
     value: str
     type: AttributeType
     public_key: bool
-    def __init__(self, name: _Optional[str] = ..., value: _Optional[str] = ..., type: _Optional[_Union[AttributeType, str]] = ..., public_key: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., value: _Optional[str] = ..., type: _Optional[_Union[AttributeType, str]] = ..., public_key: _Optional[bool] = ...) -> None: ...

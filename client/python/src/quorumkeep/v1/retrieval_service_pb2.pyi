@@ -7,7 +7,8 @@ from quorumkeep.v1 import resources_pb2 as _resources_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -23,7 +24,7 @@ class RetrieveKeyRequest(_message.Message):
     protect_operations: int
     protect_bytes: int
     mac_secret: bool
-    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., protect_operations: _Optional[int] = ..., protect_bytes: _Optional[int] = ..., mac_secret: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., request_id: _Optional[str] = ..., protect_operations: _Optional[int] = ..., protect_bytes: _Optional[int] = ..., mac_secret: _Optional[bool] = ...) -> None: ...
 
 class RetrieveKeyResponse(_message.Message):
     __slots__ = ("name", "algorithm", "state", "material", "audit_sequence", "attributes")

@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+import datetime
+
 from google.api import annotations_pb2 as _annotations_pb2
 from google.protobuf import timestamp_pb2 as _timestamp_pb2
 from quorumkeep.v1 import resources_pb2 as _resources_pb2
@@ -8,7 +10,8 @@ from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
 from google.protobuf import message as _message
-from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Mapping, Optional as _Optional, Union as _Union
+from collections.abc import Iterable as _Iterable, Mapping as _Mapping
+from typing import ClassVar as _ClassVar, Optional as _Optional, Union as _Union
 
 DESCRIPTOR: _descriptor.FileDescriptor
 
@@ -56,7 +59,7 @@ class TrustEntry(_message.Message):
     principal: str
     issued_before: _timestamp_pb2.Timestamp
     retire_time: _timestamp_pb2.Timestamp
-    def __init__(self, kind: _Optional[_Union[TrustKind, str]] = ..., status: _Optional[_Union[TrustStatus, str]] = ..., fingerprint: _Optional[str] = ..., nodes: _Optional[_Iterable[str]] = ..., principal: _Optional[str] = ..., issued_before: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., retire_time: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
+    def __init__(self, kind: _Optional[_Union[TrustKind, str]] = ..., status: _Optional[_Union[TrustStatus, str]] = ..., fingerprint: _Optional[str] = ..., nodes: _Optional[_Iterable[str]] = ..., principal: _Optional[str] = ..., issued_before: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., retire_time: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ...) -> None: ...
 
 class ListTrustRequest(_message.Message):
     __slots__ = ("page_size", "page_token")
@@ -86,7 +89,7 @@ class RevokeCertificateRequest(_message.Message):
     issued_before: _timestamp_pb2.Timestamp
     reason: str
     request_id: str
-    def __init__(self, principal: _Optional[str] = ..., fingerprint: _Optional[str] = ..., issued_before: _Optional[_Union[_timestamp_pb2.Timestamp, _Mapping]] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, principal: _Optional[str] = ..., fingerprint: _Optional[str] = ..., issued_before: _Optional[_Union[datetime.datetime, _timestamp_pb2.Timestamp, _Mapping]] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ...) -> None: ...
 
 class RevokeCertificateResponse(_message.Message):
     __slots__ = ("entry", "offsite", "warnings")
