@@ -1025,8 +1025,7 @@ type ListKeysRequest struct {
 	AllowStale bool   `protobuf:"varint,4,opt,name=allow_stale,json=allowStale,proto3" json:"allow_stale,omitempty"`
 	// Which keys: terms joined by AND, a subset of AIP-160. At most 1,024 characters and 16 terms.
 	// Empty for all. docs/guides/find.md has the terms, as
-	//
-	//	state = ACTIVE AND labels.team = "pay" AND name = "card-*"
+	//   state = ACTIVE AND labels.team = "pay" AND name = "card-*"
 	Filter string `protobuf:"bytes,5,opt,name=filter,proto3" json:"filter,omitempty"`
 	// "name" (the default) or "name desc".
 	OrderBy string `protobuf:"bytes,6,opt,name=order_by,json=orderBy,proto3" json:"order_by,omitempty"`

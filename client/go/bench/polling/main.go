@@ -16,6 +16,7 @@ import (
 	"os"
 	"os/exec"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -137,15 +138,15 @@ func (b *bench) phase(name string, run func()) {
 		samples = append(samples, n.sample())
 	}
 	run()
-	var lines string
+	var lines strings.Builder
 	for i, n := range b.nodes {
-		lines += fmt.Sprintf("  %s: %s\n", n.name, n.sample().since(samples[i]))
+		fmt.Fprintf(&lines, "  %s: %s\n", n.name, n.sample().since(samples[i]))
 	}
 	seconds := time.Since(start).Seconds()
 	cores := (cpuSeconds(b.pids...) - cpu) / seconds
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	fmt.Printf("%s, %.0f s: the clients use %.2f cores; calls: %v\n%s", name, seconds, cores, b.outcomes, lines)
+	fmt.Printf("%s, %.0f s: the clients use %.2f cores; calls: %v\n%s", name, seconds, cores, b.outcomes, lines.String())
 	clear(b.outcomes)
 }
 

@@ -38,7 +38,7 @@ func New(clock Clock, source Source, maxKeys int, timeout time.Duration) *Cache 
 	return &Cache{
 		clock: clock, source: source, maxKeys: maxKeys, timeout: timeout,
 		entries: map[slot]*entry{}, loads: map[slot]*load{},
-		watch: watch{polled: -pollInterval, silentSince: Never, disconnectedAt: Never, changed: make(chan struct{})},
+		polled: -pollInterval, silentSince: Never, disconnectedAt: Never, changed: make(chan struct{}),
 	}
 }
 

@@ -137,7 +137,7 @@ func (c *Cache) Refresh(ctx context.Context, p unique.Handle[Policy]) (string, e
 		return "", err
 	}
 	var current *entry
-	l := &load{slot: slot{policy: p}, sent: c.clock.Now(), done: make(chan struct{})}
+	l := &load{policy: p, sent: c.clock.Now(), done: make(chan struct{})}
 	c.source.Generate(context.WithoutCancel(ctx), p.Value(), func(g Grant, err error) {
 		c.mu.Lock()
 		defer c.mu.Unlock()
