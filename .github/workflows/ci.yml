@@ -39,7 +39,7 @@ jobs:
       matrix:
         part: ${{ fromJSON(needs.plan.outputs.parts) }}
     container:
-      # The jobs install Debian's packages, and only its JDK 17 checks the format.
+      # The jobs install Debian's packages, among them the oldest JDK that the product runs on.
       image: debian:12
       # Tests kill processes, read the memory of nodes, and run a browser.
       options: --init --cap-add SYS_PTRACE --shm-size 2g
@@ -61,7 +61,24 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: client/go/go.mod
+          cache-dependency-path: '**/go.sum'
+      - uses: astral-sh/setup-uv@v7
+      - name: Install Maven and Python
+        env:
+          MAVEN: 3.10.3
+        run: |
+          curl -fsSL "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$MAVEN/apache-maven-$MAVEN-bin.tar.gz" | tar -xzC /opt
+          uv python install --default
+          uv python install 3.15
+          printf '%s\n' "/opt/apache-maven-$MAVEN/bin" "$(uv python dir --bin)" >>"$GITHUB_PATH"
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

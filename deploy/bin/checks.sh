@@ -6,7 +6,9 @@ need_programs_of() { # JOB
   case $1 in
     first | static | siem | site | "one "* | members* | explore* | "seeds "* | mutants* | readme | "demo tour") ;;
     lint) need_npm ;;
-    "library "*) "deploy/bin/${1#library }-client" driver ;;
+    oldest_jdk | all_on_oldest_jdk) oldest_jdk >/dev/null || install_packages jdk ;;
+    "library python"*) deploy/bin/python-client driver ;;
+    "library go") deploy/bin/go-client driver ;;
     "scenarios rules" | "scenarios conformance" | "scenario InstallIT") need_drivers ;;
     "scenarios releases") need_drivers; need_scenario_programs ;;
     packages) need_zip ;;
@@ -15,7 +17,6 @@ need_programs_of() { # JOB
     clients*)
       deploy/bin/clients
       [[ $1 != *" extra"* ]] || deploy/bin/clients extra
-      [[ $1 != *" go"* ]] || command -v go >/dev/null || die "install Go for the job \"$1\""
       ;;
     "scenarios console") need_browser ;;
     "scenario "*) need_browser && need_scenario_programs ;;
@@ -84,9 +85,11 @@ changed_since_release() {
 
 # Error Prone runs inside the compiler, so all handwritten code is compiled again. Later jobs use these classes.
 check_static() {
-  local module changed scope=()
+  local module changed unchanged scope=()
   if [ -z "$resumable_commit" ] && changed=$(changed_since_release); then
-    scope=("-DspotlessFiles=.*/(pom[.]xml|($changed)[.]java)" "-Dep.excluded=(?!.*/($changed)[.]java).*/src/test/java/.*")
+    # Error Prone's patterns have no negation.
+    unchanged=$(git ls-files '*/src/test/java/*.java' | class_names | grep -vxFf <(tr '|' '\n' <<<"$changed") | paste -sd '|' -) || true
+    scope=("-DspotlessFiles=.*/(pom[.]xml|($changed)[.]java)" "-Dep.excluded=.*/src/test/java/.*/($unchanged)[.]java")
     not_run "Spotless on files that are unchanged since the last release, and Error Prone on the tests among them"
   fi
   exec 9<"$root"
@@ -106,7 +109,7 @@ check_siem() { deploy/bin/siem; }
 
 check_site() { deploy/bin/site; }
 
-check_library() { "deploy/bin/$1-client" check; } # LANGUAGE
+check_library() { "deploy/bin/$1-client" "${2:-check}"; } # LANGUAGE [COMMAND]
 
 # The files of an earlier commit may still be there, and a pass with those must not count for this one.
 need_current_release() {
@@ -180,25 +183,23 @@ check_pods() {
   fi
 }
 
-# The home of the newest JDK, of the one in use and those in the usual place; nothing if there is none.
-newest_jdk() {
-  local home
-  for home in "${JAVA_HOME:-}" /usr/lib/jvm/*; do
-    [ ! -x "$home/bin/javac" ] || printf '%s %s\n' "$("$home/bin/javac" -version 2>&1 | cut -d ' ' -f 2)" "$home"
-  done | sort -V | tail -n 1 | cut -d ' ' -f 2-
+# Prints the home of the oldest JDK that fits, of those in the usual place. Fails unless it is older than the one in use.
+oldest_jdk() {
+  local home version oldest
+  home=$(java_in_usual_place javac)
+  is_java "$home" javac && oldest=$version && is_java "$JAVA_HOME" javac && ((oldest < version)) && echo "$home"
 }
 
 check_demo() { deploy/bin/demo "$@"; }
 
-# Each version of Java takes away something that libraries used, and then no connection may work.
-check_newest_jdk() {
-  local newest
-  newest=$(newest_jdk)
-  if [ -n "$newest" ] && [ "$("$newest/bin/java" -version 2>&1)" != "$("$JAVA_HOME/bin/java" -version 2>&1)" ]; then
-    say "with the newest JDK, $newest:"
-    JAVA_HOME=$newest deploy/bin/demo
+# The product must also run on the Java of Debian, which lacks some of what the compiler and the tests had.
+check_oldest_jdk() {
+  local oldest
+  if oldest=$(oldest_jdk); then
+    say "with the oldest JDK, $oldest:"
+    JAVA_HOME=$oldest deploy/bin/demo
   else
-    not_run "the demo on a newer JDK, because /usr/lib/jvm has none"
+    not_run "the demo on an older JDK, because /usr/lib/jvm has none"
   fi
 }
 
@@ -269,7 +270,10 @@ check_mutants() { # [MODULE]
     -DfailWhenNoMutations=false
 }
 
-check_all_on_newest_jdk() {
-  git clone -q . "$work/newest"
-  JAVA_HOME=$(newest_jdk) "$work/newest/deploy/bin/verify" ci
+# The static checks need a newer one.
+check_all_on_oldest_jdk() {
+  local oldest
+  oldest=$(oldest_jdk) || die "/usr/lib/jvm has no JDK that is older than $JAVA_HOME"
+  git clone -q . "$work/oldest"
+  JAVA_HOME=$oldest "$work/oldest/deploy/bin/verify" "${ci_parts[@]:1}"
 }

@@ -190,7 +190,16 @@ need_java() { find_java java || install_packages jdk; }
 need_postgres() { compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || install_packages postgresql; }
 need_zip() { { command -v zip && command -v unzip; } >/dev/null || install_packages zip unzip; }
 
-need_npm() { command -v npm >/dev/null || install_packages nodejs npm; }
+# Debian's packages of these two are too old.
+need_npm() {
+  [[ $(node --version 2>/dev/null) =~ ^v([0-9]+) ]] && ((BASH_REMATCH[1] >= 26)) && command -v npm >/dev/null ||
+    die "this needs Node.js 26 or later, with npm. Install it, and put it into your PATH"
+}
+
+need_go() {
+  [[ $(GOTOOLCHAIN=local go env GOVERSION 2>/dev/null) =~ ^go1\.([0-9]+) ]] && ((BASH_REMATCH[1] >= 27)) ||
+    die "this needs Go 1.27 or later. Install it, and put it into your PATH"
+}
 
 # Sets promtool, which checks alerts. It is only unpacked, because its package also starts a server.
 need_promtool() {
@@ -206,10 +215,18 @@ need_promtool() {
     dpkg -x prometheus_*.deb .) || die "cannot fetch promtool"
 }
 
-# Sets python. Debian has ensurepip in a package of its own.
+# Commands for operators, such as "siem scan", must run with the Python of Debian 12. Other launchers raise this.
+oldest_python=3.11
+
+has_python_modules() { # PYTHON MODULES
+  "$1" -I -c "import sys, $2; sys.exit(sys.version_info < (${oldest_python/./, }))" 2>/dev/null
+}
+
+# Sets python. Debian has ensurepip in a package of its own. Outside the clone, .python-version does not apply.
 find_python() {
-  for python in python3 /usr/bin/python3; do
-    if "$python" -I -c 'import ensurepip, sqlite3, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then return 0; fi
+  for python in python3 "python$oldest_python" "$(cd / && python3 -c 'import sys; print(sys.executable)' 2>/dev/null)" \
+    /usr/bin/python3; do
+    if has_python_modules "$python" "ensurepip, sqlite3"; then return 0; fi
   done
   return 1
 }
@@ -220,9 +237,9 @@ need_python_packages() { # FOLDER REQUIREMENTS MODULE
   mkdir -p "$1"
   exec 9<"$1"
   lock_file 9
-  if ! cmp -s "$wanted" "$venv/installed" || ! "$venv/bin/python" -I -c "import $module" 2>/dev/null; then
+  if ! cmp -s "$wanted" "$venv/installed" || ! has_python_modules "$venv/bin/python" "$module"; then
     find_python || install_packages python3-venv
-    find_python || die "this needs Python 3.11 or later"
+    find_python || die "this needs Python $oldest_python or later. Install it, and put it into your PATH"
     say "installing $module and $(($(grep -c == "$wanted") - 1)) more packages for Python …"
     "$python" -I -m venv --clear "$venv"
     "$venv/bin/python" -I -m pip install -q --disable-pip-version-check --no-deps --only-binary :all: \

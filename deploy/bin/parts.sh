@@ -18,7 +18,7 @@ plan_part() { # PART
       ;;
     interop) plan_jobs interop cluster clients ;;
     languages)
-      plan_jobs languages source "library "{python,go}
+      plan_jobs languages source "library "{python,"python newest",go}
       plan_jobs languages cluster "scenarios rules" "scenario InstallIT"
       plan_jobs languages alone "scenarios conformance"
       ;;
@@ -28,7 +28,7 @@ plan_part() { # PART
       plan_jobs operations alone "scenarios alone"
       ;;
     packaging)
-      plan_jobs packaging cluster "scenarios releases" readme "demo tour"
+      plan_jobs packaging cluster "scenarios releases" readme "demo tour" oldest_jdk
       plan_jobs packaging unit "libraries build columns"
       plan_jobs packaging compute packages
       ;;
@@ -52,7 +52,7 @@ plan_part() { # PART
       fi
       ;;
     long)
-      plan_jobs long cluster "scenarios long" "demo lifecycle crypto siem operate" storm size newest_jdk bench
+      plan_jobs long cluster "scenarios long" "demo lifecycle crypto siem operate" storm size bench
       plan_jobs long compute "seeds 600"
       plan_jobs long alone libraries pods
       ;;
@@ -69,7 +69,7 @@ plan_release() {
   plan_jobs release alone members "explore 60" "seeds 10000" "seeds 10000 --disaster" "tool fuzz" "storm 60" \
     "tool chaos "{failover,members,sites,archive,age} \
     "tool release" "tool release-check" released_package "tool second-year" "tool control-plane" "tool fresh"{," --maven"} \
-    released_libraries "tool python-client oldest" all_on_newest_jdk mutants
+    released_libraries "tool python-client oldest" all_on_oldest_jdk mutants
 }
 
 # Whether some part has this job. Any single scenario is one too.

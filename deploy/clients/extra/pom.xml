@@ -12,17 +12,17 @@
     <dependency>
       <groupId>org.springframework.vault</groupId>
       <artifactId>spring-vault-core</artifactId>
-      <version>3.2.0</version>
+      <version>4.1.2</version>
     </dependency>
     <dependency>
       <groupId>io.github.jopenlibs</groupId>
       <artifactId>vault-java-driver</artifactId>
-      <version>6.2.0</version>
+      <version>6.2.1</version>
     </dependency>
     <dependency>
       <groupId>net.jsign</groupId>
       <artifactId>jsign-crypto</artifactId>
-      <version>7.1</version>
+      <version>7.4</version>
     </dependency>
   </dependencies>
 </project>

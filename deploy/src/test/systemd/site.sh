@@ -28,7 +28,7 @@ issue_kafka_certificate() {
 }
 
 start_kafka() {
-  cp -rL "$root/deploy/kafka-broker/target/lib" "$share/kafka"
+  cp -RL "$root/deploy/kafka-broker/target/lib" "$share/kafka"
   issue_kafka_certificate
   cat >"$share/kafka.properties" <<'TEXT'
 process.roles=broker,controller
@@ -61,7 +61,7 @@ start_bucket() {
 start_caller() {
   [ -f "$share/Caller.class" ] || "$JAVA_HOME/bin/javac" -proc:none --release 17 -d "$share" -cp "$root/client/cli/target/lib/*" \
     "$root/deploy/src/test/systemd/Caller.java"
-  [ -d "$share/lib" ] || cp -r "$root/client/cli/target/lib" "$share"
+  [ -d "$share/lib" ] || cp -R "$root/client/cli/target/lib" "$share"
   : >"$share/calls"
   on admin "systemd-run --quiet --collect --unit caller -d -p StandardOutput=append:/share/calls -p StandardError=journal \
     $java -cp '.:lib/*' Caller $(sed -n 's/^QUORUMKEEP_NODES=//p' "$share/production/clients/app/client.env") production/clients/app"
