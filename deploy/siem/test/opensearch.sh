@@ -1,8 +1,8 @@
 # Sourced by deploy/bin/siem, after cluster.sh: tests the index template and the dashboard on a real OpenSearch.
 # shellcheck shell=bash
 
-# The last line that runs on Java 17.
-opensearch_version=2.19.6
+# It needs Java 21 or later.
+opensearch_version=3.6.0
 opensearch=127.0.0.1:17449
 
 # Its makers publish the server without plugins as an archive for Maven.
