@@ -49,7 +49,7 @@ jobs:
         run: |
           apt-get update -q
           apt-get upgrade -qy
-          apt-get install -qy --no-install-recommends bzip2 ca-certificates curl git procps python3-venv zstd
+          apt-get install -qy --no-install-recommends bzip2 ca-certificates curl git libatomic1 procps python3-venv zstd
           git config --system safe.directory '*'
           # Java takes the home directory from the user database, and the runner sets another HOME.
           mkdir -p "$HOME/.m2" "$HOME/.cache"

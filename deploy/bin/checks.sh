@@ -6,7 +6,7 @@ need_programs_of() { # JOB
   case $1 in
     first | static | siem | site | "one "* | members* | explore* | "seeds "* | mutants* | readme | "demo tour") ;;
     lint) need_npm ;;
-    oldest_jdk | all_on_oldest_jdk) oldest_jdk >/dev/null || install_packages jdk ;;
+    oldest_jdk | all_on_oldest_jdk) compgen -G '/usr/lib/jvm/java-*-openjdk-*/bin/javac' >/dev/null || install_packages jdk ;;
     "library python"*) deploy/bin/python-client driver ;;
     "library go") deploy/bin/go-client driver ;;
     "scenarios rules" | "scenarios conformance" | "scenario InstallIT") need_drivers ;;

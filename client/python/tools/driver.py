@@ -16,7 +16,7 @@ from functools import partial
 from typing import Any
 
 import quorumkeep
-from quorumkeep import _blocking, _envelope
+from quorumkeep import _blocking, _client, _envelope
 from quorumkeep._leases.cache import Cache
 from quorumkeep.v1.key_service_pb2 import CreateKeyRequest
 from quorumkeep.v1.resources_pb2 import KEY_ALGORITHM_AES_256
@@ -240,7 +240,7 @@ class Driver:
         }
         if not (cache := self._cache):
             return self._client.envelope(key, key_context=context, **limits)
-        wait = self._observed(asyncio.wrap_future if self._asyncio else _blocking._block)
+        wait = self._observed(_client._suspend if self._asyncio else _blocking._block)
         envelope = quorumkeep.AsyncEnvelope(lambda: cache, wait, _envelope.terms_of(key, context, **limits))
         return envelope if self._asyncio else quorumkeep.Envelope(envelope)
 
