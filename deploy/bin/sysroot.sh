@@ -52,7 +52,8 @@ need_qemu() { # ARCHITECTURE
 sysroot_ldd() { # FILE …
   local file
   for file in "$@"; do
-    "$qemu" -L "$sysroot" -E LD_TRACE_LOADED_OBJECTS=1 "$sysroot"/usr/lib/*-linux-gnu/ld-linux-*.so.? "$file" || return
+    # QEMU would fall back to the loader's cache of this machine, which may name other libraries.
+    "$qemu" -L "$sysroot" -E LD_TRACE_LOADED_OBJECTS=1 "$sysroot"/usr/lib/*-linux-gnu/ld-linux-*.so.? --inhibit-cache "$file" || return
   done
 }
 
