@@ -15,6 +15,12 @@
       <version>4.1.2</version>
     </dependency>
     <dependency>
+      <!-- Spring Vault leaves the choice of Jackson to the application. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>2.23.1</version>
+    </dependency>
+    <dependency>
       <groupId>io.github.jopenlibs</groupId>
       <artifactId>vault-java-driver</artifactId>
       <version>6.2.1</version>

@@ -125,7 +125,7 @@ final class StoreGateway implements AutoCloseable {
     request.getResponseBody().write(body);
   }
 
-  private HttpResponse<byte[]> forward(HttpExchange request, byte[] body) {
+  private HttpResponse<byte[]> forward(HttpExchange request, byte[] body) throws IOException {
     HttpRequest.Builder next =
         HttpRequest.newBuilder(URI.create(emulator + request.getRequestURI()))
             .method(request.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body))
@@ -137,7 +137,13 @@ final class StoreGateway implements AutoCloseable {
             values.forEach(value -> next.header(name, value));
           }
         });
-    return client.sendAsync(next.build(), HttpResponse.BodyHandlers.ofByteArray()).join();
+    try {
+      // An asynchronous call would complete in the common pool, where callers may be waiting.
+      return client.send(next.build(), HttpResponse.BodyHandlers.ofByteArray());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted while the emulator had the request", e);
+    }
   }
 
   private static void respond(HttpExchange request, HttpResponse<byte[]> response)
