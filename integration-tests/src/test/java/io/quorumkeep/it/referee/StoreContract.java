@@ -14,6 +14,8 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -153,7 +155,16 @@ record StoreContract(EmulatedStore store) {
 
   private void paging() throws IOException {
     ObjectStore folder = store.open("paging");
-    IntStream.range(0, MANY).parallel().forEach(i -> put(folder, "file" + i));
+    // Not in the common pool: Java's HTTP client needs that for the responses of Azure.
+    ExecutorService writers = Executors.newFixedThreadPool(4);
+    try {
+      IntStream.range(0, MANY)
+          .mapToObj(i -> CompletableFuture.runAsync(() -> put(folder, "file" + i), writers))
+          .toList()
+          .forEach(CompletableFuture::join);
+    } finally {
+      writers.shutdownNow();
+    }
     put(folder.child("last"), "file");
 
     assertThat(folder.files()).hasSize(MANY);
