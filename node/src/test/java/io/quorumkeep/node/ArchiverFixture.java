@@ -37,6 +37,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 
@@ -96,11 +97,15 @@ final class ArchiverFixture implements ArchivedCluster {
     return log.stream().anyMatch(line -> line.contains("is damaged"));
   }
 
-  /** A confirmation can itself add an audit record, so it must have ended before the comparison. */
   void catchUp() {
+    catchUp(confirmedSequence::get);
+  }
+
+  /** A confirmation can itself add an audit record, so it must have ended before the comparison. */
+  void catchUp(LongSupplier sequence) {
     runUntil(() -> {
       await().pollInSameThread().pollInterval(Duration.ofMillis(1)).until(confirming::isDone);
-      return confirmedSequence.get() == node.auditSequence();
+      return sequence.getAsLong() == node.auditSequence();
     });
   }
 

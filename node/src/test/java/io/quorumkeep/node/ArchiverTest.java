@@ -280,7 +280,7 @@ class ArchiverTest {
     assertThat(archiver.log).filteredOn(line -> line.contains("is damaged")).hasSize(1);
 
     archiver.baseGate.complete(null);
-    archiver.runUntil(() -> mark().sequence() == node.auditSequence());
+    archiver.catchUp(() -> mark().sequence());
     assertRestoresEverything(archive.requireHead(), (state, secrets) -> {});
   }
 
@@ -295,7 +295,7 @@ class ArchiverTest {
     assertThat(mark().sequence()).isZero();
     assertThat(offsite().problemOf(mark()).orElseThrow()).contains("drill");
     archiver.baseGate.complete(null);
-    archiver.runUntil(() -> mark().sequence() == node.auditSequence());
+    archiver.catchUp(() -> mark().sequence());
     assertRestoresEverything(archive.requireHead(), (restored, secrets) -> {});
   }
 
@@ -314,7 +314,7 @@ class ArchiverTest {
     assertThat(mark().archiveId()).isEqualTo(archive.id());
     assertThat(mark().sequence()).isZero();
     archiver.baseGate.complete(null);
-    archiver.runUntil(() -> mark().sequence() == node.auditSequence());
+    archiver.catchUp(() -> mark().sequence());
     assertRestoresEverything(archive.requireHead(), (restored, secrets) -> {});
   }
 
@@ -681,7 +681,7 @@ class ArchiverTest {
     archiver.runUntil(() -> archiver.baseGate.getNumberOfDependents() > 0);
     archiver.pace = Duration.ZERO;
     createKey();
-    archiver.runUntil(() -> mark().sequence() == node.auditSequence());
+    archiver.catchUp(() -> mark().sequence());
 
     archiver.baseGate.complete(null);
 
@@ -706,7 +706,7 @@ class ArchiverTest {
     assertThat(second.lastConfirmation.getRecoveryKeysList()).hasSize(1);
     assertThat(mark().confirmedAt()).isNull();
     assertThat(offsite().problemOf(mark())).isPresent();
-    archiver.runUntil(() -> mark().sequence() == node.auditSequence());
+    archiver.catchUp(() -> mark().sequence());
     assertThat(mark().archive().recoveryKeys()).isEqualTo(node.sealer().names());
   }
 
