@@ -49,7 +49,7 @@ jobs:
         run: |
           apt-get update -q
           apt-get upgrade -qy
-          apt-get install -qy --no-install-recommends bzip2 ca-certificates curl git libatomic1 procps python3-venv zstd
+          apt-get install -qy --no-install-recommends bzip2 ca-certificates curl git libatomic1 maven procps python3-venv zstd
           git config --system safe.directory '*'
           # Java takes the home directory from the user database, and the runner sets another HOME.
           mkdir -p "$HOME/.m2" "$HOME/.cache"
@@ -75,7 +75,8 @@ jobs:
         env:
           MAVEN: 3.10.3
         run: |
-          curl -fsSL "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$MAVEN/apache-maven-$MAVEN-bin.tar.gz" | tar -xzC /opt
+          mvn -B -q -N dependency:copy "-Dartifact=org.apache.maven:apache-maven:$MAVEN:tar.gz:bin" -DoutputDirectory=/opt
+          tar -xzf "/opt/apache-maven-$MAVEN-bin.tar.gz" -C /opt
           uv python install --default
           uv python install 3.15
           printf '%s\n' "/opt/apache-maven-$MAVEN/bin" "$(uv python dir --bin)" >>"$GITHUB_PATH"
