@@ -32,8 +32,8 @@ class MemoryIT {
   private static final int KEYS = 70;
 
   /**
-   * Of 280 secrets. The cipher of a thread keeps its last key until the next one, BoringSSL the
-   * last request of a connection, and the GC may move an array that is in use.
+   * Of 280 secrets. BoringSSL keeps the last request of a connection, and the GC may move an array
+   * that is in use.
    */
   private static final int LEFT_AT_MOST = 6;
 

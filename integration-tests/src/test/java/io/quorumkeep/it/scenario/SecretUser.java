@@ -1,16 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.it.scenario;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import com.google.protobuf.UnsafeByteOperations;
 import io.quorumkeep.node.api.MaterialText;
+import io.quorumkeep.node.crypto.InvalidCryptoInputException;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.SystemEntropy;
 import io.quorumkeep.node.crypto.algorithm.DerivedKeys;
+import io.quorumkeep.node.crypto.algorithm.EncryptionScheme;
+import io.quorumkeep.node.crypto.algorithm.KeyDerivationScheme;
+import io.quorumkeep.node.crypto.algorithm.KeyWrapScheme;
+import io.quorumkeep.node.crypto.algorithm.MacScheme;
 import io.quorumkeep.node.crypto.algorithm.PlaintextKey;
+import io.quorumkeep.node.crypto.algorithm.Scheme;
+import io.quorumkeep.node.crypto.algorithm.SchemeRegistry;
+import io.quorumkeep.node.domain.key.KeyAlgorithm;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * Uses random secrets, and then waits for the end of its input, so that its memory can be searched.
@@ -32,6 +46,7 @@ final class SecretUser {
   /** The argument is the seed. */
   public static void main(String[] arguments) throws IOException {
     SecretUser user = new SecretUser(Long.parseLong(arguments[0]));
+    schemesOfSecretKeys().forEach(user::use);
     for (int i = 0; i < KEYS; i++) {
       user.derive();
       // The last three are PKCS#8. An export does not check the numbers.
@@ -48,6 +63,60 @@ final class SecretUser {
     System.out.close();
     var unused = System.in.readAllBytes();
     Arrays.fill(control, (byte) 0);
+  }
+
+  static Stream<Scheme> schemesOfSecretKeys() {
+    return SchemeRegistry.all().stream()
+        .filter(scheme ->
+            scheme.keyLabels().stream()
+                .anyMatch(label -> KeyAlgorithm.valueOf(label).isSecretKey()));
+  }
+
+  /** Runs each operation of a scheme, and lets those fail that can. */
+  private void use(Scheme scheme) {
+    byte[] data = new byte[KEY_BYTES];
+    try (SecretBytes key = cipherKey(scheme);
+        SecretBytes wrong = cipherKey(scheme);
+        SecretBytes target = SecretBytes.takeOwnership(data.clone())) {
+      if (scheme instanceof EncryptionScheme cipher) {
+        byte[] nonce = new byte[EncryptionScheme.NONCE_BYTES];
+        byte[] body =
+            onNewThread(() -> cipher.encrypt(key, nonce, new SystemEntropy(), data, data));
+        onNewThread(() -> cipher.decrypt(key, data, body));
+        failOnNewThread(() -> cipher.decrypt(wrong, data, body));
+      } else if (scheme instanceof KeyWrapScheme wrapping) {
+        byte[] wrapped = onNewThread(() -> wrapping.wrap(key, target));
+        onNewThread(() -> wrapping.unwrap(key, wrapped)).close();
+        failOnNewThread(() -> wrapping.unwrap(wrong, wrapped));
+      } else if (scheme instanceof MacScheme mac) {
+        onNewThread(() -> mac.mac(key, data));
+      } else {
+        KeyDerivationScheme derivation = (KeyDerivationScheme) scheme;
+        onNewThread(() -> derivation.derive(key, new byte[0], data, KEY_BYTES)).close();
+      }
+    }
+  }
+
+  /** On one thread, the next operation would overwrite what this one has left in its cipher. */
+  private static <T> T onNewThread(Supplier<T> operation) {
+    return CompletableFuture.supplyAsync(operation, task -> new Thread(task).start()).join();
+  }
+
+  private static void failOnNewThread(Executable operation) {
+    onNewThread(() -> assertThrows(InvalidCryptoInputException.class, operation));
+  }
+
+  /** A key schedule begins with the key, in rows of four words and in either byte order. */
+  private SecretBytes cipherKey(Scheme scheme) {
+    byte[] key = secretBetween(scheme.name(), "", "");
+    byte[] half = Arrays.copyOf(flipped(key, 0), KEY_BYTES / 2);
+    byte[] swapped = new byte[half.length];
+    for (int i = 0; i < half.length; i++) {
+      swapped[i] = half[i ^ (Integer.BYTES - 1)];
+    }
+    print(scheme.name(), half);
+    print(scheme.name(), swapped);
+    return SecretBytes.takeOwnership(key);
   }
 
   private void derive() {

@@ -4,6 +4,7 @@ package io.quorumkeep.it.scenario;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumkeep.node.crypto.algorithm.Scheme;
 import io.quorumkeep.testing.Seeds;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,18 +13,17 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What deriving and exporting keys leave in the memory of a {@link SecretUser}. */
+/** What using, deriving and exporting keys leave in the memory of a {@link SecretUser}. */
 @Tag("tools")
 class ZeroizationTest {
-  /** Of 100 secrets. A cipher may keep its last key. */
-  private static final int LEFT_AT_MOST = 6;
-
   /** The use of each secret. */
   private static List<String> uses = List.of();
 
@@ -75,8 +75,19 @@ class ZeroizationTest {
     assertNoCopies(algorithm);
   }
 
+  static Stream<String> schemes() {
+    return SecretUser.schemesOfSecretKeys().map(Scheme::name);
+  }
+
+  @ParameterizedTest
+  @MethodSource("schemes")
+  void givenSecretKey_whenItsUseHasEnded_thenNeitherItNorItsScheduleIsLeft(String scheme) {
+    assertThat(uses).contains(scheme);
+    assertThat(copies).filteredOn(scheme::equals).isEmpty();
+  }
+
   private static void assertNoCopies(String use) {
     assertThat(uses).filteredOn(use::equals).hasSize(2 * SecretUser.KEYS);
-    assertThat(copies).filteredOn(use::equals).hasSizeLessThanOrEqualTo(LEFT_AT_MOST);
+    assertThat(copies).filteredOn(use::equals).isEmpty();
   }
 }

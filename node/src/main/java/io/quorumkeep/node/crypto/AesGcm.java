@@ -9,9 +9,8 @@ import javax.crypto.spec.GCMParameterSpec;
 /**
  * AES-256-GCM (NIST SP 800-38D) with a 96-bit nonce and a 128-bit tag, by SunJCE.
  *
- * <p>One cipher per thread, initialized for each operation: creating one costs several times as
- * much as using it. The caller owns the key array and wipes it; a nonce must never be used twice
- * with one key to seal.
+ * <p>The caller owns the key array and wipes it. A nonce must never be used twice with one key to
+ * seal.
  */
 public final class AesGcm {
   /** The length of a key, in bytes. */
@@ -23,16 +22,17 @@ public final class AesGcm {
   /** The length of the tag that follows the ciphertext, in bytes. */
   public static final int TAG_BYTES = 16;
 
-  private static final String PROVIDER = "SunJCE";
-  private static final ThreadLocal<Cipher> CIPHER = ThreadLocal.withInitial(AesGcm::newCipher);
+  private static final String CIPHER = "AES/GCM/NoPadding";
+  private static final GCMParameterSpec BLANK_NONCE =
+      new GCMParameterSpec(TAG_BYTES * Byte.SIZE, JcaCiphers.blank(NONCE_BYTES));
 
   private AesGcm() {}
 
   /** Returns ciphertext ‖ tag. */
   public static byte[] seal(byte[] key, byte[] nonce, byte[] associatedData, byte[] plaintext) {
     WipeableSecretKey aes = new WipeableSecretKey("AES", key);
+    Cipher cipher = JcaCiphers.get(CIPHER);
     try {
-      Cipher cipher = CIPHER.get();
       cipher.init(Cipher.ENCRYPT_MODE, aes, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce));
       cipher.updateAAD(associatedData);
       return cipher.doFinal(plaintext);
@@ -40,6 +40,7 @@ public final class AesGcm {
       throw new CryptoException("AES-256-GCM encryption failed", e);
     } finally {
       aes.destroy();
+      wipe(cipher);
     }
   }
 
@@ -50,10 +51,18 @@ public final class AesGcm {
    */
   public static byte[] open(
       byte[] key, byte[] nonce, byte[] associatedData, byte[] sealed, int offset) {
-    return open(CIPHER.get(), key, nonce, associatedData, sealed, offset);
+    Cipher cipher = JcaCiphers.get(CIPHER);
+    try {
+      return open(cipher, key, nonce, associatedData, sealed, offset);
+    } finally {
+      wipe(cipher);
+    }
   }
 
-  /** As the other one, with a cipher of {@link #newCipher}. It is fast with the key it had last. */
+  /**
+   * As the other one, with a cipher of {@link #newCipher}. That cipher keeps the key, which makes
+   * its next use of the same key faster, so the caller must {@link #wipe} it in the end.
+   */
   static byte[] open(
       Cipher cipher, byte[] key, byte[] nonce, byte[] associatedData, byte[] sealed, int offset) {
     int length = sealed.length - offset;
@@ -76,21 +85,11 @@ public final class AesGcm {
 
   /** Makes a cipher forget its key. */
   static void wipe(Cipher cipher) {
-    WipeableSecretKey blank = new WipeableSecretKey("AES", new byte[KEY_BYTES]);
-    try {
-      GCMParameterSpec start = new GCMParameterSpec(TAG_BYTES * Byte.SIZE, new byte[NONCE_BYTES]);
-      cipher.init(Cipher.DECRYPT_MODE, blank, start);
-    } catch (GeneralSecurityException e) {
-      throw new CryptoException("AES-256-GCM rekeying failed", e);
-    }
+    JcaCiphers.wipe(cipher, "AES", BLANK_NONCE);
   }
 
   /** A cipher for one thread at a time. */
   static Cipher newCipher() {
-    try {
-      return Cipher.getInstance("AES/GCM/NoPadding", PROVIDER);
-    } catch (GeneralSecurityException e) {
-      throw new CryptoException("this JDK has no AES-GCM from provider " + PROVIDER, e);
-    }
+    return JcaCiphers.create(CIPHER);
   }
 }

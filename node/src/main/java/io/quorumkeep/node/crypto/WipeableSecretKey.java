@@ -12,7 +12,7 @@ import javax.crypto.SecretKey;
  *
  * <p>{@link #destroy()} wipes the copies that a provider was given as well. Providers expand a key
  * when they are initialized and only compare such a copy later, so wiping after the operation is
- * safe. The expanded key stays in the thread's cipher until its next operation.
+ * safe. The expanded key stays in the cipher until {@link JcaCiphers#wipe}.
  *
  * <p>The array given stays the caller's, to be wiped by the caller.
  */

@@ -3,6 +3,7 @@ package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.CryptoException;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
+import io.quorumkeep.node.crypto.JcaCiphers;
 import io.quorumkeep.node.crypto.SecretBytes;
 import io.quorumkeep.node.crypto.WipeableSecretKey;
 import java.security.GeneralSecurityException;
@@ -48,8 +49,8 @@ record AesKeyWrap(SchemeId id, String transformation, int blockBytes, int minByt
 
   private byte[] run(int mode, byte[] kek, byte[] input) {
     WipeableSecretKey aes = new WipeableSecretKey("AES", kek);
+    Cipher cipher = JcaCiphers.get(transformation);
     try {
-      Cipher cipher = JcaCiphers.get(transformation);
       cipher.init(mode, aes);
       return cipher.doFinal(input);
     } catch (IllegalBlockSizeException | BadPaddingException e) {
@@ -58,6 +59,7 @@ record AesKeyWrap(SchemeId id, String transformation, int blockBytes, int minByt
       throw new CryptoException("this JDK has no working " + transformation, e);
     } finally {
       aes.destroy();
+      JcaCiphers.wipe(cipher, "AES", /* parameters= */ null);
     }
   }
 

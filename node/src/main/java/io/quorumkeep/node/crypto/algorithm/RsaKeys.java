@@ -3,6 +3,7 @@ package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.CryptoException;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
+import io.quorumkeep.node.crypto.JcaCiphers;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.interfaces.RSAPrivateCrtKey;

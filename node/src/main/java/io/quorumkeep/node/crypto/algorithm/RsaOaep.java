@@ -5,6 +5,7 @@ import io.quorumkeep.node.crypto.CryptoException;
 import io.quorumkeep.node.crypto.EntropyRandom;
 import io.quorumkeep.node.crypto.EntropySource;
 import io.quorumkeep.node.crypto.InvalidCryptoInputException;
+import io.quorumkeep.node.crypto.JcaCiphers;
 import io.quorumkeep.node.crypto.SecretBytes;
 import java.security.GeneralSecurityException;
 import java.security.interfaces.RSAPublicKey;

@@ -2,13 +2,12 @@
 package io.quorumkeep.node.crypto.algorithm;
 
 import io.quorumkeep.node.crypto.AesGcm;
-import io.quorumkeep.node.crypto.bc.Aead;
+import io.quorumkeep.node.crypto.bc.AesGcmSiv;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /** The rows of {@link SchemeRegistry} for secret keys. */
 final class SymmetricSchemes {
-  private static final int XCHACHA_NONCE_BYTES = 24;
   private static final String[] AES = {"AES_128", "AES_192", "AES_256"};
 
   static final List<Scheme> ALL =
@@ -18,15 +17,15 @@ final class SymmetricSchemes {
               SchemeId.of(2, "AES-GCM-SIV", "AES_128", "AES_256"),
               EncryptionScheme.NONCE_BYTES,
               /* deterministic= */ true,
-              Aead.AES_GCM_SIV::seal,
-              Aead.AES_GCM_SIV::open),
+              AesGcmSiv::seal,
+              AesGcmSiv::open),
           aead(SchemeId.of(3, "ChaCha20-Poly1305", "CHACHA20"), ChaChaPoly::seal, ChaChaPoly::open),
           new AeadEncryption(
               SchemeId.of(4, "XChaCha20-Poly1305", "XCHACHA20"),
-              XCHACHA_NONCE_BYTES,
+              XChaChaPoly.NONCE_BYTES,
               /* deterministic= */ false,
-              Aead.XCHACHA20_POLY1305::seal,
-              Aead.XCHACHA20_POLY1305::open),
+              XChaChaPoly::seal,
+              XChaChaPoly::open),
           new AesKeyWrap(SchemeId.of(20, "AES-KWP", AES), "AES/KWP/NoPadding", 1, 1),
           new AesKeyWrap(SchemeId.of(21, "AES-KW", AES), "AES/KW/NoPadding", 8, 16),
           hmac(30, 256),

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.quorumkeep.node.crypto.bc;
 
-import org.bouncycastle.crypto.engines.AESEngine;
 import org.bouncycastle.crypto.macs.CMac;
 import org.bouncycastle.crypto.params.KeyParameter;
 
@@ -11,11 +10,13 @@ public final class Cmac {
 
   /** The authentication code of {@code data}, 16 bytes. */
   public static byte[] compute(byte[] key, byte[] data) {
-    CMac cmac = new CMac(AESEngine.newInstance());
-    cmac.init(new KeyParameter(key));
-    cmac.update(data, 0, data.length);
-    byte[] code = new byte[cmac.getMacSize()];
-    cmac.doFinal(code, 0);
-    return code;
+    try (JcaAesEngine aes = new JcaAesEngine()) {
+      CMac cmac = new CMac(aes);
+      cmac.init(new KeyParameter(key));
+      cmac.update(data, 0, data.length);
+      byte[] code = new byte[cmac.getMacSize()];
+      cmac.doFinal(code, 0);
+      return code;
+    }
   }
 }
