@@ -207,7 +207,7 @@ check_oldest_jdk() {
 continue_getting_started() { # FOLDER
   sed -n "/^\`\`\`java/,/^\`\`\`/{/^\`/d; p}" docs/guides/getting-started.md >"$1/Payments.java"
   deploy/bin/quorumkeep key create pay/card
-  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp 'integration-tests/target/lib/*' "$1/Payments.java"
+  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp 'integration-tests/target/lib/*' "$1/Payments.java"
   deploy/bin/quorumkeep audit verify --bootstrap-servers "$(sed -n 's/^ *kcat -b \([^ ]*\) .*/\1/p' "$1/dev.log")"
 }
 
@@ -216,7 +216,8 @@ check_readme() {
   readme_commands demo verify | sed "s# dev \(--kafka \)\?&# dev --kafka --directory $work/dev 2> >(tee $work/dev.log) \&#; s#card.key#$work/card.key#" >"$work/readme.sh"
   declare -f continue_getting_started >>"$work/readme.sh"
   echo "continue_getting_started '$work'" >>"$work/readme.sh"
-  XDG_CONFIG_HOME=$work/config bash -euxo pipefail "$work/readme.sh"
+  XDG_CONFIG_HOME=$work/config bash -euxo pipefail "$work/readme.sh" 2>&1 | tee "$work/readme.log"
+  ! grep -E '^(WARNING: |\[[0-9.]+s\]\[)' "$work/readme.log" || die "Java has printed these lines amid the output of the README's commands"
   [ "$(wc -c <"$work/card.key")" = 32 ] || die "the README's retrieve wrote no key"
 }
 

@@ -7,6 +7,7 @@ client_flags=(
   # Java keeps the caller's key in memory, under an empty password that needs no stretching.
   -Dkeystore.pkcs12.keyPbeIterationCount=1
   -Dio.grpc.netty.shaded.io.netty.jfr.enabled=false
+  --enable-native-access=ALL-UNNAMED
 )
 
 # Runs a command. It uses what was built as it is, so that listing keys needs no Maven.
@@ -18,9 +19,9 @@ run_client() {
   local flag
   for flag in $(compiler_flags "$target/lib" "$@"); do client_flags+=("$flag"); done
   local main=(-cp "$(IFS=: && printf '%s' "${jars[*]}")" io.quorumkeep.client.cli.QuorumkeepCli)
-  # Java starts twice as fast with its classes in an archive. Each Java needs one of its own.
+  # Java starts twice as fast with its classes in an archive. Each Java needs one of its own, and so do other flags.
   local archive=$target/classes${java//\//-}.jsa
-  if is_newest "$archive" "${jars[@]}"; then
+  if is_newest "$archive" "${jars[@]}" "${BASH_SOURCE[0]}"; then
     exec "$java" "${client_flags[@]}" "-XX:SharedArchiveFile=$archive" "${main[@]}" "$@"
   fi
   # One command at a time makes the archive. It is no error if none can.

@@ -279,7 +279,7 @@ tool_flags=(-Xms1g -XX:MaxInlineLevel=6 -XX:InlineSmallCode=500 -XX:FreqInlineSi
 run_tool() {
   local main=$1
   shift
-  exec "$JAVA_HOME/bin/java" -Xmx1g -XX:+UseParallelGC -XX:-HeapDumpOnOutOfMemoryError "${tool_flags[@]}" \
+  exec "$JAVA_HOME/bin/java" -Xmx1g -XX:+UseParallelGC -XX:-HeapDumpOnOutOfMemoryError --enable-native-access=ALL-UNNAMED "${tool_flags[@]}" \
     -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 \
     -Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled \
     -cp "$(expanded_class_path)" "$main" "$@"

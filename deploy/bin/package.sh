@@ -81,8 +81,8 @@ decide_training() {
 train_java() { # JAVA-HOME FOLDER INSTALLED-FOLDER JAR …
   local java=$1 folder=$2 installed=$3 path
   shift 3
-  # Without them, this Java warns of the native libraries, and Netty takes a slower way.
-  local flags=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+  # Without it, Netty allocates memory more slowly. Java 17 refuses this flag, so it is not in node.flags.
+  local flags=(--sun-misc-unsafe-memory-access=allow)
   # The cache fits only the same jars in the same order, with the same time. Jib gives all files this one.
   touch -d @1 "$@"
   path=$(IFS=: && printf '%s' "$*")

@@ -157,6 +157,7 @@ public record CommandRun(int exitCode, String output) {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     command.addAll(quota.jvmFlags());
+    command.add(JavaRun.NATIVE_ACCESS);
     command.addAll(CdsArchive.flags(CdsArchive.classPath()));
     command.addAll(List.of("-cp", CdsArchive.classPath(), main));
     command.addAll(arguments);

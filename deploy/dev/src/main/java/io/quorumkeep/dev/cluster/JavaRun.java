@@ -9,6 +9,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs this Java as another process, for a step in making a class archive. */
 final class JavaRun {
+  /** As in {@code node.flags}. A class archive must be made and used with the same flag. */
+  static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
+
   private static final long TIMEOUT_MINUTES = 10;
 
   private JavaRun() {}
@@ -16,6 +19,7 @@ final class JavaRun {
   /** Waits for its end, and throws unless it has succeeded. */
   static void complete(List<String> arguments, Path log) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(arguments);
+    command.add(0, NATIVE_ACCESS);
     command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
