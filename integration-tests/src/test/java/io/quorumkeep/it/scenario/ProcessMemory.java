@@ -42,7 +42,7 @@ final class ProcessMemory {
    * A copy of a secret.
    *
    * @param secret its place in the list that was looked for
-   * @param region as the system names it; empty for memory without a name
+   * @param region the mapping that holds it: its addresses, and its name if it has one
    */
   record Copy(int secret, long address, String region) {}
 
@@ -66,7 +66,7 @@ final class ProcessMemory {
               memory,
               Long.parseUnsignedLong(range[0], 16),
               Long.parseUnsignedLong(range[1], 16),
-              parts.length > 5 ? parts[5] : "");
+              parts.length > 5 ? parts[0] + " " + parts[5] : parts[0]);
         }
       }
       return search.found;

@@ -35,6 +35,10 @@ final class SecretUser {
   static final String CONTROL = "control";
 
   static final int KEYS = 50;
+
+  /** Two keys, each whole and as the first row of its schedule in both byte orders. */
+  static final int PATTERNS_OF_A_SCHEME = 6;
+
   private static final int KEY_BYTES = 32;
 
   private final Random random;
