@@ -76,7 +76,7 @@ final class SecretUser {
                 .anyMatch(label -> KeyAlgorithm.valueOf(label).isSecretKey()));
   }
 
-  /** Runs each operation of a scheme, and lets those fail that can. */
+  /** Runs each operation of a scheme, and also its failure path if it has one. */
   private void use(Scheme scheme) {
     byte[] data = new byte[KEY_BYTES];
     try (SecretBytes key = cipherKey(scheme);
@@ -110,7 +110,7 @@ final class SecretUser {
     onNewThread(() -> assertThrows(InvalidCryptoInputException.class, operation));
   }
 
-  /** A key schedule begins with the key, in rows of four words and in either byte order. */
+  /** Also prints the key's first half in both byte orders, which is how key schedules begin. */
   private SecretBytes cipherKey(Scheme scheme) {
     byte[] key = secretBetween(scheme.name(), "", "");
     byte[] half = Arrays.copyOf(flipped(key, 0), KEY_BYTES / 2);

@@ -60,8 +60,8 @@ public final class AesGcm {
   }
 
   /**
-   * As the other one, with a cipher of {@link #newCipher}. That cipher keeps the key, which makes
-   * its next use of the same key faster, so the caller must {@link #wipe} it in the end.
+   * Like the public overload, but with a cipher of {@link #newCipher}. That cipher keeps the key,
+   * which makes its next use of the same key faster, so the caller must {@link #wipe} it when done.
    */
   static byte[] open(
       Cipher cipher, byte[] key, byte[] nonce, byte[] associatedData, byte[] sealed, int offset) {

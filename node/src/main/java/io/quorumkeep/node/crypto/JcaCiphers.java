@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ciphers of SunJCE. Creating one costs several times as much as using it, so each thread has
- * one of each transformation.
+ * one per transformation.
  *
  * <p>A cipher keeps its key until it gets another one, and a thread may idle for longer than a key
- * lives. So each use of a secret key ends with {@link #wipe}.
+ * lives. So each use of a secret key ends with {@link #wipe}. A private key cannot be overwritten,
+ * so it gets a cipher from {@link #create}, which is garbage afterwards.
  */
 public final class JcaCiphers {
   private static final String PROVIDER = "SunJCE";
@@ -30,7 +31,7 @@ public final class JcaCiphers {
   }
 
   /**
-   * Makes a cipher overwrite its key and its key schedule, by giving it a key that is no secret.
+   * Makes a cipher overwrite its key and its key schedule, by giving it a dummy key.
    *
    * @param algorithm of the cipher's keys, such as {@code AES}
    * @param parameters any that the cipher accepts; null if it needs none
@@ -48,8 +49,9 @@ public final class JcaCiphers {
   }
 
   /**
-   * A key or a nonce for {@link #wipe}. ChaCha20 refuses the same key and nonce twice in a row, and
-   * its copy of a destroyed key is all zeros. So these are ones.
+   * A dummy key or nonce for {@link #wipe}. Some JDKs refuse the same ChaCha20 key and nonce twice
+   * in a row even for decryption, and the key that they compare with has just been zeroized. So the
+   * bytes are 0x01, and not zero.
    */
   public static byte[] blank(int length) {
     byte[] bytes = new byte[length];
@@ -58,7 +60,7 @@ public final class JcaCiphers {
   }
 
   /** A cipher that belongs to no thread. */
-  static Cipher create(String transformation) {
+  public static Cipher create(String transformation) {
     try {
       return Cipher.getInstance(transformation, PROVIDER);
     } catch (GeneralSecurityException e) {

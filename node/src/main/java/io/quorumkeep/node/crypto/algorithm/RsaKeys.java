@@ -73,7 +73,7 @@ final class RsaKeys {
   /** The block of a signature: what the private key makes of an encoded digest. */
   static byte[] sign(RSAPrivateCrtKey key, byte[] block) {
     try {
-      Cipher cipher = JcaCiphers.get("RSA/ECB/NoPadding");
+      Cipher cipher = JcaCiphers.create("RSA/ECB/NoPadding");
       cipher.init(Cipher.ENCRYPT_MODE, key);
       return cipher.doFinal(block);
     } catch (GeneralSecurityException e) {

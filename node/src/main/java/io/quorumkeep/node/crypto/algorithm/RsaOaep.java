@@ -44,7 +44,7 @@ record RsaOaep(SchemeId id) implements PublicKeyEncryption {
   @Override
   public byte[] decrypt(SecretBytes key, byte[] associatedData, byte[] body) {
     try {
-      Cipher cipher = JcaCiphers.get(CIPHER);
+      Cipher cipher = JcaCiphers.create(CIPHER);
       cipher.init(Cipher.DECRYPT_MODE, key.lend(RsaKeys::readPrivate), parameters(associatedData));
       return cipher.doFinal(body);
     } catch (BadPaddingException | IllegalBlockSizeException e) {

@@ -13,8 +13,8 @@ import org.bouncycastle.crypto.CipherParameters;
 import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
- * SunJCE's AES for the modes of Bouncy Castle, whose own AES never overwrites a key schedule. An
- * engine uses the cipher of its thread, so close it before the thread creates another.
+ * SunJCE's AES for the modes of Bouncy Castle, whose own AES never overwrites a key schedule. The
+ * engines of a thread share one cipher, so only one of them may be open at a time.
  */
 final class JcaAesEngine implements BlockCipher, AutoCloseable {
   private static final String AES = "AES";
