@@ -217,7 +217,7 @@ check_readme() {
   declare -f continue_getting_started >>"$work/readme.sh"
   echo "continue_getting_started '$work'" >>"$work/readme.sh"
   XDG_CONFIG_HOME=$work/config bash -euxo pipefail "$work/readme.sh" 2>&1 | tee "$work/readme.log"
-  ! grep -E '^(WARNING: |\[[0-9.]+s\]\[)' "$work/readme.log" || die "Java has printed these lines amid the output of the README's commands"
+  ! grep -E '^(WARNING: |\[[0-9.]+s\]\[)' "$work/readme.log" || die "the README's commands printed the JVM warnings above"
   [ "$(wc -c <"$work/card.key")" = 32 ] || die "the README's retrieve wrote no key"
 }
 

@@ -19,7 +19,7 @@ run_client() {
   local flag
   for flag in $(compiler_flags "$target/lib" "$@"); do client_flags+=("$flag"); done
   local main=(-cp "$(IFS=: && printf '%s' "${jars[*]}")" io.quorumkeep.client.cli.QuorumkeepCli)
-  # Java starts twice as fast with its classes in an archive. Each Java needs one of its own, and so do other flags.
+  # Java starts twice as fast with its classes in an archive. An archive fits only one Java and one set of flags.
   local archive=$target/classes${java//\//-}.jsa
   if is_newest "$archive" "${jars[@]}" "${BASH_SOURCE[0]}"; then
     exec "$java" "${client_flags[@]}" "-XX:SharedArchiveFile=$archive" "${main[@]}" "$@"

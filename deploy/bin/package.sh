@@ -81,7 +81,7 @@ decide_training() {
 train_java() { # JAVA-HOME FOLDER INSTALLED-FOLDER JAR …
   local java=$1 folder=$2 installed=$3 path
   shift 3
-  # Without it, Netty allocates memory more slowly. Java 17 refuses this flag, so it is not in node.flags.
+  # Without this flag, Netty allocates memory more slowly. Java 17 refuses it, so it is not in node.flags.
   local flags=(--sun-misc-unsafe-memory-access=allow)
   # The cache fits only the same jars in the same order, with the same time. Jib gives all files this one.
   touch -d @1 "$@"
