@@ -55,7 +55,8 @@ final class TestHosts implements AutoCloseable {
     Path bin = Files.createDirectories(directory.resolve("bin"));
     String java =
         Path.of(System.getProperty("java.home"), "bin", "java")
-            + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m --enable-native-access=ALL-UNNAMED";
+            + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m"
+            + " --enable-native-access=ALL-UNNAMED";
     script(
         bin.resolve("quorumkeep"),
         "case $1 in server | init | ceremony | doctor) main=node.Main ;; *)"
