@@ -66,8 +66,24 @@ class Authority:
     def __init__(self, spec):
         self.key = ec.generate_private_key(ec.SECP256R1())
         self.name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, spec["commonName"])])
-        builder = self.builder(self.name, self.key).add_extension(x509.BasicConstraints(True, None), True)
-        self.certificate = builder.sign(self.key, hashes.SHA256())
+        usage = x509.KeyUsage(
+            digital_signature=True,
+            key_encipherment=True,
+            key_cert_sign=True,
+            content_commitment=False,
+            data_encipherment=False,
+            key_agreement=False,
+            crl_sign=False,
+            encipher_only=False,
+            decipher_only=False,
+        )
+        self.certificate = (
+            self.builder(self.name, self.key)
+            .add_extension(x509.BasicConstraints(True, None), True)
+            .add_extension(usage, True)
+            .add_extension(x509.SubjectKeyIdentifier.from_public_key(self.key.public_key()), False)
+            .sign(self.key, hashes.SHA256())
+        )
 
     def builder(self, subject, key):
         now = datetime.datetime.utcnow()
@@ -90,6 +106,7 @@ class Authority:
             self.builder(x509.Name([]), key)
             .add_extension(x509.SubjectAlternativeName(names), True)
             .add_extension(x509.ExtendedKeyUsage(usages), False)
+            .add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(self.key.public_key()), False)
             .sign(self.key, hashes.SHA256())
         )
         pem = serialization.Encoding.PEM
