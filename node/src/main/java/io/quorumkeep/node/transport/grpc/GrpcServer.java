@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,7 @@ public final class GrpcServer implements AutoCloseable {
   private final GrpcServerSettings settings;
   private final HealthStatusManager health = new HealthStatusManager();
   private final List<String> serviceNames = new ArrayList<>();
+  private final AtomicBoolean isStopping = new AtomicBoolean();
 
   private final ConnectionFilter gate;
   private final ReloadingSslContext tls;
@@ -184,14 +186,16 @@ public final class GrpcServer implements AutoCloseable {
     serviceNames.forEach(name -> health.setStatus(name, status));
   }
 
-  /** The health service says NOT_SERVING under all names, for good. */
+  /** The health service says NOT_SERVING under all names, for good. May be called twice. */
   public void stopServing() {
-    health.enterTerminalState();
+    // gRPC logs a warning with a stack trace if it is told again.
+    if (isStopping.compareAndSet(false, true)) {
+      health.enterTerminalState();
+    }
   }
 
   /** Says under a further name of the health service whether clients should choose this node. */
   public void setPreferred(String name, boolean preferred) {
-
     health.setStatus(name, preferred ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
   }
 

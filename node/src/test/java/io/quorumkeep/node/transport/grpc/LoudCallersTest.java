@@ -97,6 +97,15 @@ class LoudCallersTest {
     assertThat(lines.ofLogger.values()).as("%s", lines.ofLogger).allMatch(n -> n <= MOST_LINES);
   }
 
+  @Test
+  void givenServerThatStoppedServing_whenClosed_thenItsHealthServiceLogsNothing() {
+    api.server().stopServing();
+
+    api.server().close();
+
+    assertThat(lines.ofLogger.keySet()).noneMatch(logger -> logger.contains("Health"));
+  }
+
   private static void call(ManagedChannel channel, int size) {
     assertThatThrownBy(
             () -> {
