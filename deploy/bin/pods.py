@@ -60,27 +60,30 @@ class Chart:
         return secrets
 
 
+def key_usage(digital_signature=False, key_encipherment=False, key_cert_sign=False):
+    return x509.KeyUsage(
+        digital_signature=digital_signature,
+        key_encipherment=key_encipherment,
+        key_cert_sign=key_cert_sign,
+        content_commitment=False,
+        data_encipherment=False,
+        key_agreement=False,
+        crl_sign=False,
+        encipher_only=False,
+        decipher_only=False,
+    )
+
+
 class Authority:
     """Issues certificates as cert-manager does."""
 
     def __init__(self, spec):
         self.key = ec.generate_private_key(ec.SECP256R1())
         self.name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, spec["commonName"])])
-        usage = x509.KeyUsage(
-            digital_signature=True,
-            key_encipherment=True,
-            key_cert_sign=True,
-            content_commitment=False,
-            data_encipherment=False,
-            key_agreement=False,
-            crl_sign=False,
-            encipher_only=False,
-            decipher_only=False,
-        )
         self.certificate = (
             self.builder(self.name, self.key)
             .add_extension(x509.BasicConstraints(True, None), True)
-            .add_extension(usage, True)
+            .add_extension(key_usage(digital_signature=True, key_encipherment=True, key_cert_sign=True), True)
             .add_extension(x509.SubjectKeyIdentifier.from_public_key(self.key.public_key()), False)
             .sign(self.key, hashes.SHA256())
         )
@@ -102,9 +105,11 @@ class Authority:
         names = [x509.DNSName(each) for each in spec.get("dnsNames", [])]
         names += [x509.UniformResourceIdentifier(each) for each in spec.get("uris", [])]
         usages = [USAGES[each] for each in spec["usages"] if each in USAGES]
+        builder = self.builder(x509.Name([]), key)
+        if "digital signature" in spec["usages"]:
+            builder = builder.add_extension(key_usage(digital_signature=True), True)
         certificate = (
-            self.builder(x509.Name([]), key)
-            .add_extension(x509.SubjectAlternativeName(names), True)
+            builder.add_extension(x509.SubjectAlternativeName(names), True)
             .add_extension(x509.ExtendedKeyUsage(usages), False)
             .add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(self.key.public_key()), False)
             .sign(self.key, hashes.SHA256())
