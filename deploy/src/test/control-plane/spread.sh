@@ -15,7 +15,7 @@ spread() {
 
   export QUORUMKEEP_CA=$identity/ca.crt QUORUMKEEP_CERT=$identity/tls.crt QUORUMKEEP_KEY=$identity/tls.key
   QUORUMKEEP_NODES=$(noted "Java client and CLI") start "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
-    -cp "$root/deploy/dev/target/lib/*" "$scenarios/Callers.java" "$(noted HTTP)"
+    --enable-native-access=ALL-UNNAMED -cp "$root/deploy/dev/target/lib/*" "$scenarios/Callers.java" "$(noted HTTP)"
   GRPC_DNS_RESOLVER=native start "$python" "$scenarios/callers.py" "$(noted "gRPC target")" "$(noted "gRPC service config")" "$(noted HTTP)"
   step eventually have_their_share 3
 
