@@ -9,7 +9,7 @@ import io.quorumkeep.raft.LogPosition;
  * @param term no leader was elected in a later term with its help
  * @param voteTerm it cast no vote in a later term
  * @param last a log that ends here has every entry that was committed
- * @param fromAllVoters whether every other voter has reported
+ * @param fromAllVoters whether every other {@linkplain Voters#decisive decisive} voter has reported
  */
 public record Findings(long term, long voteTerm, LogPosition last, boolean fromAllVoters) {
 

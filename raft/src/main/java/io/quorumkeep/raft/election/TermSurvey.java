@@ -77,17 +77,19 @@ final class TermSurvey {
     // A node may campaign by a configuration that the newest log does not have.
     List<PeerId> candidates = otherVoters(reports.values().stream()).toList();
     int unseenTerms = candidates.stream().allMatch(this::hasResponded) ? 0 : 1;
-    boolean fromAllVoters = reports.keySet().containsAll(voters);
     // What only a listener has is not committed, and no candidate could offer it.
-    TermReport required =
-        fromAllVoters
-            ? newestOf(reports.values().stream().filter(each -> voters.contains(each.sender())))
-                .orElse(newest)
-            : newest;
+    TermReport ofVoter =
+        newestOf(reports.values().stream().filter(each -> voters.contains(each.sender())))
+            .orElse(newest);
+    boolean fromAllVoters =
+        Stream.of(newest, ofVoter)
+            .flatMap(report -> report.configurations().stream())
+            .flatMap(Voters::decisive)
+            .allMatch(node -> node.equals(self) || reports.containsKey(node));
     return new Findings(
         highestTerm(voters, newest),
         highestTerm(candidates, newest) + unseenTerms,
-        required.last(),
+        (fromAllVoters ? ofVoter : newest).last(),
         fromAllVoters);
   }
 

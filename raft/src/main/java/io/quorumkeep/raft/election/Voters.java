@@ -5,6 +5,7 @@ import io.quorumkeep.raft.PeerId;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +34,24 @@ public record Voters(Set<PeerId> current, Set<PeerId> previous) {
   /** Whether every quorum has one of these nodes. */
   boolean intersectsEveryQuorum(Predicate<PeerId> nodes) {
     return !isMajority(current, nodes.negate());
+  }
+
+  /**
+   * The voters whose logs together show every entry that a leader may still commit.
+   *
+   * <p>These are usually all of them, because any one may lead. But a majority of two is both, so
+   * if only two remain, a voter that leaves can neither win nor commit without each of them.
+   */
+  Stream<PeerId> decisive() {
+    return current.size() <= 2 ? current.stream() : all();
+  }
+
+  /** The joint configuration that makes a listener a voter. */
+  Voters promoting(PeerId listener) {
+    return new Voters(
+        Stream.concat(current.stream(), Stream.of(listener))
+            .collect(Collectors.toUnmodifiableSet()),
+        current);
   }
 
   private static boolean isMajority(Set<PeerId> voters, Predicate<PeerId> nodes) {

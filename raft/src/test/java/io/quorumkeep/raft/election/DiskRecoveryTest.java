@@ -85,18 +85,33 @@ class DiskRecoveryTest {
       delimiter = '|',
       textBlock =
           """
-          # reports                  | term | log | pre-vote | refusal
-          ''                         | 9    | 9.9 | false    | must catch up
-          b                          | 9    | 9.9 | false    | must catch up
-          b 5 4.7 abc, c             | 9    | 9.9 | true     | must catch up
-          b 5 4.7 abcd, c 5 4.7 abcd | 9    | 9.9 | false    | must catch up
-          b 5 4.7 abc, c 5 4.8 abc   | 6    | 4.7 | false    | newer log
-          b 5 4.7 ab                 | 4    | 4.7 | false    | previous disk
-          b 5 4.7 ab                 | 5    | 4.7 | false    | previous disk
-          b 5 4.7 ab                 | 5    | 4.7 | true     | ^$
-          b 5 4.7 ab                 | 6    | 4.7 | false    | ^$
-          x 5 4.9 ab, b 5 4.7 ab     | 6    | 4.7 | false    | ^$
-          x 5 4.9 ab, b 5 4.7 ab     | 6    | 4.6 | false    | newer log
+          # reports                                  | term | log | pre-vote | refusal
+          ''                                         | 9    | 9.9 | false    | must catch up
+          b                                          | 9    | 9.9 | false    | must catch up
+          b 5 4.7 abc, c                             | 9    | 9.9 | true     | must catch up
+          b 5 4.7 abcd, c 5 4.7 abcd                 | 9    | 9.9 | false    | must catch up
+          b 5 4.7 abc, c 5 4.8 abc                   | 6    | 4.7 | false    | newer log
+          b 5 4.7 ab                                 | 4    | 4.7 | false    | previous disk
+          b 5 4.7 ab                                 | 5    | 4.7 | false    | previous disk
+          b 5 4.7 ab                                 | 5    | 4.7 | true     | ^$
+          b 5 4.7 ab                                 | 6    | 4.7 | false    | ^$
+          x 5 4.9 ab, b 5 4.7 ab                     | 6    | 4.7 | false    | ^$
+          x 5 4.9 ab, b 5 4.7 ab                     | 6    | 4.6 | false    | newer log
+          # The silent c is being removed, and every quorum has b once the joint entry is committed.
+          b 5 4.7 abc>ab ab                          | 7    | 4.7 | false    | ^$
+          b 5 4.7 abc>ab                             | 7    | 4.7 | false    | ^$
+          b 5 4.7 abc>ab ab                          | 6    | 4.7 | false    | previous disk
+          b 5 4.7 abc>ab ab                          | 7    | 4.6 | false    | newer log
+          b 5 4.7 abc abc>ab                         | 7    | 4.7 | false    | must catch up
+          b 5 4.7 ab>abc                             | 7    | 4.7 | false    | must catch up
+          x 5 4.9 abc>ab, b 5 4.7 abc                | 7    | 4.7 | false    | must catch up
+          # b may have missed the promotion of the listener c, which the listener x cannot rule out.
+          b 5 4.7 ab ab>abc                          | 7    | 4.7 | false    | must catch up
+          x 4 4.8 ab, b 5 4.7 ab ab>abc              | 7    | 4.7 | false    | must catch up
+          b 5 4.7 ab ab>abc, c 4 4.7 ab              | 7    | 4.7 | false    | ^$
+          b 5 4.7 ab ab>abc, c 5 5.9 abc             | 7    | 4.7 | false    | newer log
+          # The silent d may lead, and commit with c and an acknowledgment of the old disk.
+          b 5 4.7 abcd>abc abc, c 5 4.7 abcd>abc abc | 7    | 4.7 | false    | must catch up
           """)
   void givenNoLeader_whenAskedForAVote_thenItNeedsAllReportsAndANewTerm(
       String reports, long term, String log, boolean preVote, String refusal) {

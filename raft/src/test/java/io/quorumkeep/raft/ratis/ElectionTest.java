@@ -103,6 +103,52 @@ class ElectionTest {
   }
 
   @Test
+  void givenPromotionThatOneOfTwoVotersMissed_whenTheOtherLosesItsDisk_thenNoEntryIsLost() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 2, 3)) {
+      cluster.settle(List.of("n1", "n2"));
+      cluster.start("n3");
+      cluster.changeTo(Members.parse("12+3"));
+      cluster.settle(THREE);
+      // The leader cannot commit the joint entry, and steps down. n2 then votes for n1 or n3,
+      // which leaves the joint configuration, and commits without n2.
+      cluster.network().apply(losingAppendsFromTheJointEntryOn("n2"));
+      cluster.changeTo(Members.parse("123"));
+      cluster.write(List.of("n1", "n3"));
+      cluster.network().isolate("n3");
+
+      cluster.restartEmpty("n1");
+      cluster.network().apply(ScriptedNetwork.Rule.NONE);
+
+      cluster.await(
+          "n1 to wait for n3, or n2 to lead",
+          () ->
+              cluster.node("n1").electionProblem().orElse("").endsWith("from n3")
+                  || cluster.leads("n2"));
+      assertThat(cluster.leads("n2")).as("n2 leads without the acknowledged entry").isFalse();
+      cluster.network().mend("n3");
+      cluster.assertSafe(THREE);
+    }
+  }
+
+  private static ScriptedNetwork.Rule losingAppendsFromTheJointEntryOn(String node) {
+    AtomicBoolean isLosing = new AtomicBoolean();
+    return new ScriptedNetwork.Rule() {
+      @Override
+      public @Nullable Object request(Route route, Object message) {
+        if (!route.callee().equals(node)
+            || !(message instanceof AppendEntriesRequestProto append)) {
+          return message;
+        }
+        if (append.getEntriesList().stream()
+            .anyMatch(entry -> entry.getConfigurationEntry().getOldPeersCount() > 0)) {
+          isLosing.set(true);
+        }
+        return isLosing.get() ? null : message;
+      }
+    };
+  }
+
+  @Test
   void givenNodeThatKeepsAskingForPreVotes_whenTheLeaderFails_thenTheOthersElectOne() {
     try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
       cluster.settle(THREE);

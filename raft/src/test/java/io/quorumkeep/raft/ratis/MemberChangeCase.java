@@ -26,6 +26,8 @@ record MemberChangeCase(Kind kind, int change, Step step, Fault fault, String vi
     PROMOTE("123 , 123+4 > 1234"),
     DEMOTE("123 > 12+3"),
     REMOVE("123 > 12"),
+    /** n3 is gone for good. */
+    REMOVE_LOST("123 > 12"),
     REMOVE_LISTENER("123 , 123+4 > 123"),
     REPLACE("123 , 123+4 , 1234 > 124"),
     /** n3 is gone for good. */
@@ -66,12 +68,12 @@ record MemberChangeCase(Kind kind, int change, Step step, Fault fault, String vi
 
     /** The nodes that are down during the changes. */
     Set<String> absent() {
-      return this == REPLACE_LOST || this == REPLACE_UNSEEN ? Set.of("n3") : Set.of();
+      return this == REPLACE_UNSEEN ? Set.of("n3") : lost();
     }
 
     /** Those of them that never return. */
     Set<String> lost() {
-      return this == REPLACE_LOST ? absent() : Set.of();
+      return this == REMOVE_LOST || this == REPLACE_LOST ? Set.of("n3") : Set.of();
     }
   }
 
@@ -195,7 +197,8 @@ record MemberChangeCase(Kind kind, int change, Step step, Fault fault, String vi
 
   /**
    * A disk is lost only where what was committed survives: one of at least two voters, and no
-   * second disk. Nobody can recover from more without a person.
+   * second disk. Nobody can recover from more without a person. Once two remaining voters both have
+   * the final entry, the disk of the one that leaves no longer counts.
    */
   private boolean canHit() {
     if (fault != Fault.EMPTY_DISK) {
@@ -206,11 +209,13 @@ record MemberChangeCase(Kind kind, int change, Step step, Fault fault, String vi
     if (kind == Kind.HEAL && step != Step.DONE) {
       lostDisks.add(subject());
     }
+    boolean leavesTwo = step == Step.FINAL_ON_PEER && after().voters().size() == 2;
     return present().contains(victim)
-        && inForce().stream()
-            .allMatch(members ->
-                members.voters().stream().filter(lostDisks::contains).count()
-                    < Math.min(2, members.voters().size()));
+        && (leavesTwo ? List.of(after()) : inForce())
+            .stream()
+                .allMatch(members ->
+                    members.voters().stream().filter(lostDisks::contains).count()
+                        < Math.min(2, members.voters().size()));
   }
 
   @Override

@@ -68,7 +68,9 @@ class MemberChangeEnumerationTest {
           "remove/123-12/joint_on_all/isolation/n2",
           "remove_listener/123+4-123/joint_on_all/crash/n1",
           // One of two voters loses its disk.
-          "one_to_three/12+3-123/joint_on_leader/empty_disk/n2");
+          "one_to_three/12+3-123/joint_on_leader/empty_disk/n2",
+          // The other does not know yet that the removal of a lost third voter is committed.
+          "remove_lost/123-12/final_on_peer/empty_disk/n1");
 
   @TempDir private Path directory;
 
