@@ -30,6 +30,7 @@ enum Aim {
   LEASES(CryptoScripts::leases),
   SECRET_KEYS(CryptoScripts::secretKeys),
   KEY_PAIRS(CryptoScripts::keyPairs),
+  IMPORT_REPEATED_AFTER_ERASURE(CryptoScripts::importRepeatedAfterErasure),
   CATALOG(AdministrationScripts::catalog),
   DRY_RUN(AdministrationScripts::dryRun),
   EVIDENCE(AdministrationScripts::evidence),

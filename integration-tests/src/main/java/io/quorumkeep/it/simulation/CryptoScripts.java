@@ -79,6 +79,23 @@ final class CryptoScripts {
     run.generateUntil(SimOperation.COMPUTE, "served ImportMaterialRequest");
   }
 
+  /** The retry must get the first response, although its sealed material no longer opens. */
+  static void importRepeatedAfterErasure(AimedRun run) {
+    create(run, KeyAlgorithm.X25519, KeyUsages.Purpose.DATA_ENCRYPTION);
+    run.generateUntil(SimOperation.COMPUTE, "served ImportMaterialRequest");
+    SimRequest imported =
+        Stream.generate(() -> run.workload().nextOf(SimOperation.COMPUTE))
+            .limit(100)
+            .filter(call -> call.operation() == SimOperation.IMPORT)
+            .findFirst()
+            .orElseThrow();
+    run.send(run.cluster().leader(), imported);
+    run.allowed(run.requests().erase());
+    run.clock()
+        .awaitProgress("the erasure", () -> run.world().truth().state().erasure().run() == null);
+    run.resend(run.cluster().leader(), imported);
+  }
+
   static void create(AimedRun run, KeyAlgorithm algorithm, KeyUsages.Purpose purpose) {
     CreateKeyRequest.Builder key =
         nextKey(run)

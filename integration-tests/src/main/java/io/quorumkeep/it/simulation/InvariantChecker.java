@@ -457,10 +457,14 @@ final class InvariantChecker {
     acknowledged = Math.max(acknowledged, record.sequence());
   }
 
-  /** Imported material is sealed under an epoch. A node without that epoch refuses it at once. */
+  /**
+   * Imported material is sealed under an epoch. A node without that epoch refuses it without a
+   * record, unless an earlier attempt was decided.
+   */
   private boolean isImportOfErasedEpoch(SimRequest call, SimResponse.Decided answer) {
     return call.operation() == SimOperation.IMPORT
         && answer.reason() == RejectionReason.INVALID_ARGUMENT
+        && !decided.containsKey(call.id())
         && referenceReplica.state().erasure().epoch() > EpochSecrets.FIRST;
   }
 

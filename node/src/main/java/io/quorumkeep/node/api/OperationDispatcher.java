@@ -424,19 +424,36 @@ public final class OperationDispatcher {
       return CompletableFuture.failedFuture(
           new RequestFailedException(RequestFailure.TOO_MUCH_CONTENTION));
     }
-    Route<Q, A, ?> route = asking.route();
-    if (!route.settlesSlowly(asking.request())) {
-      return propose(asking, route.settle(asking.request(), refused), attempts);
+    if (!asking.route().settlesSlowly(asking.request())) {
+      return propose(asking, settle(asking, refused), attempts);
     }
     Supplier<Settled> settle =
         () -> {
           dropIfLate(asking);
-          return route.settle(asking.request(), refused);
+          return settle(asking, refused);
         };
     return slow.during(
             asking.submission().origin().principal(),
             () -> CompletableFuture.supplyAsync(settle, worker))
         .thenCompose(settled -> propose(asking, settled, attempts));
+  }
+
+  /**
+   * Material that was valid for an earlier attempt may be invalid now: an erasure destroys the
+   * secret that imported material is sealed with. Only the log knows the outcome of that attempt,
+   * so the material is refused only after the log has sent the stand-in back.
+   */
+  private static <Q extends Message, A extends Message> Settled settle(
+      PendingCall<Q, A> asking, @Nullable RejectionReason refused) {
+    try {
+      return asking.route().settle(asking.request(), refused);
+    } catch (RequestRejectedException e) {
+      Settled standIn = asking.route().operation().standIn();
+      if (standIn == null || refused != null) {
+        throw e;
+      }
+      return standIn;
+    }
   }
 
   /** A restore replays exactly the methods that can restrict something. */

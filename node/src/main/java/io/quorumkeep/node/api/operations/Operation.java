@@ -38,7 +38,8 @@ public interface Operation<Q extends Message, A extends Message, D> {
 
   /**
    * What to submit in place of {@link #settle} for a caller whom the grants refuse, so that the log
-   * records the refusal at no cost. The log must send it back if it allows the request after all.
+   * records the refusal at no cost. It also replaces invalid material, so that a retry gets the
+   * outcome of its first attempt. The log must send it back if it allows the request after all.
    * Null if settling is cheap and independent of what exists.
    */
   default @Nullable Settled standIn() {
