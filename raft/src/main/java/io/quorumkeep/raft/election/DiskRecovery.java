@@ -62,7 +62,8 @@ public final class DiskRecovery {
   /** Notes that every known node has responded or failed to. */
   public void onAllAsked() {
     if (survey.hasOnlyOlderBuilds()) {
-      findings = new Findings(0, 0, LogPosition.NONE, /* fromAllVoters= */ false);
+      findings =
+          new Findings(0, 0, LogPosition.NONE, /* fromAllVoters= */ false, /* needsVote= */ false);
     }
   }
 
@@ -111,10 +112,11 @@ public final class DiskRecovery {
    *
    * <p>One of two voters can never catch up, because the other cannot lead without its vote. It
    * need not if all other voters have reported, because it then knows a log that has every
-   * committed entry.
+   * committed entry. Among three or more it must not vote yet: a listener whose promotion no voter
+   * has heard of may lead, and still count the old disk's acknowledgments.
    */
   public Optional<String> voteRefusal(VoteRequest request) {
-    if (findings == null || !findings.fromAllVoters()) {
+    if (findings == null || !findings.needsVote()) {
       return Optional.of("it has a new or outdated disk, and must catch up with a leader first");
     }
     if (findings.last().isNewerThan(request.last())) {

@@ -10,16 +10,19 @@ import io.quorumkeep.raft.LogPosition;
  * @param voteTerm it cast no vote in a later term
  * @param last a log that ends here has every entry that was committed
  * @param fromAllVoters whether every other {@linkplain Voters#decisive decisive} voter has reported
+ * @param needsVote whether they all have, and cannot elect a leader without this member
  */
-public record Findings(long term, long voteTerm, LogPosition last, boolean fromAllVoters) {
+public record Findings(
+    long term, long voteTerm, LogPosition last, boolean fromAllVoters, boolean needsVote) {
 
   /**
    * All findings are valid bounds. The first are kept, because later ones would keep adding to what
    * must be caught up.
    */
   Findings refinedBy(Findings later) {
-    Findings kept = later.fromAllVoters && !fromAllVoters ? later : this;
-    return new Findings(
-        kept.term, Math.min(voteTerm, later.voteTerm), kept.last, kept.fromAllVoters);
+    boolean isBetter = (later.fromAllVoters && !fromAllVoters) || (later.needsVote && !needsVote);
+    Findings kept = isBetter ? later : this;
+    long lowest = Math.max(kept.term, Math.min(voteTerm, later.voteTerm));
+    return new Findings(kept.term, lowest, kept.last, kept.fromAllVoters, kept.needsVote);
   }
 }

@@ -12,40 +12,17 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * What a member with an intact disk tells one with a new disk. A later build may append fields.
  *
  * @param sender who responds. Another node may listen at the address that was called
  * @param last where its log ends
- * @param configurations those that {@linkplain #possibleConfigurations may be in force}
+ * @param configurations those that may be in force
  * @param voters where the voters are reached
  */
 public record TermReport(
     PeerId sender, long term, LogPosition last, List<Voters> configurations, List<Peer> voters) {
-
-  /**
-   * The configurations that a member must report: those in its log, and those that a leader may
-   * have put in force without it.
-   *
-   * <p>A new leader leaves a joint configuration even if that is not committed. For example, a and
-   * b vote, and the entry that promotes the listener c reaches only a and c. If b then elects a,
-   * the voters are all three, and a and c commit without b. Only a promotion from two voters has a
-   * quorum with just one of the old voters. A member has missed no leader's first entry if its log
-   * ends in its current term.
-   *
-   * @param inForce the last committed configuration and all later ones
-   * @param listeners those of the latest configuration
-   */
-  public static List<Voters> possibleConfigurations(
-      long term, LogPosition last, List<Voters> inForce, Set<PeerId> listeners) {
-    Voters latest = inForce.get(inForce.size() - 1);
-    if (term == last.term() || latest.current().size() != 2 || !latest.previous().isEmpty()) {
-      return inForce;
-    }
-    return Stream.concat(inForce.stream(), listeners.stream().map(latest::promoting)).toList();
-  }
 
   public ByteString encode() throws IOException {
     ByteString.Output bytes = ByteString.newOutput();

@@ -86,11 +86,13 @@ final class TermSurvey {
             .flatMap(report -> report.configurations().stream())
             .flatMap(Voters::decisive)
             .allMatch(node -> node.equals(self) || reports.containsKey(node));
+    Voters latest = ofVoter.configurations().get(ofVoter.configurations().size() - 1);
     return new Findings(
         highestTerm(voters, newest),
         highestTerm(candidates, newest) + unseenTerms,
         (fromAllVoters ? ofVoter : newest).last(),
-        fromAllVoters);
+        fromAllVoters,
+        fromAllVoters && !latest.isQuorum(node -> !node.equals(self)));
   }
 
   private long highestTerm(List<PeerId> nodes, TermReport newest) {

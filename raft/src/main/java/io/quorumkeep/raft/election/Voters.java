@@ -5,7 +5,6 @@ import io.quorumkeep.raft.PeerId;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,12 +45,22 @@ public record Voters(Set<PeerId> current, Set<PeerId> previous) {
     return current.size() <= 2 ? current.stream() : all();
   }
 
-  /** The joint configuration that makes a listener a voter. */
-  Voters promoting(PeerId listener) {
-    return new Voters(
-        Stream.concat(current.stream(), Stream.of(listener))
-            .collect(Collectors.toUnmodifiableSet()),
-        current);
+  /**
+   * Whether a new leader must undo this change unless it knows that the joint entry is committed.
+   *
+   * <p>Ratis lets a new leader begin with only one half, and {@link TermSurvey} learns the voters
+   * from the logs of the old half. For example, a and b vote, and the entry that promotes c reaches
+   * only a and c. If b elects a, and a went on with all three, a and c could commit without b.
+   * After the loss of a's disk, b would then seem to have every committed entry.
+   *
+   * <p>A new half of two needs both for everything, which {@link #decisive} relies on. If an older
+   * build has changed several votes, the two halves may have disjoint majorities, so going back is
+   * no safer than going on.
+   */
+  public boolean mustUndoIfUncommitted() {
+    return !previous.isEmpty()
+        && current.size() != 2
+        && all().filter(node -> current.contains(node) != previous.contains(node)).count() == 1;
   }
 
   private static boolean isMajority(Set<PeerId> voters, Predicate<PeerId> nodes) {

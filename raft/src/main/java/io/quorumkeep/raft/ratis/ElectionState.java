@@ -3,13 +3,16 @@ package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.PeerId;
+import io.quorumkeep.raft.ratis.storage.Configurations;
 import io.quorumkeep.raft.ratis.storage.LogWrites;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -194,9 +197,9 @@ final class ElectionState {
   /**
    * Makes this candidate the leader. If that fails, it is a follower again.
    *
-   * <p>The first entry of a leader is the new half of its configuration, and it needs senders for
-   * that half only. Ratis would make them for both, so it would fail for a node that is a voter in
-   * one and a listener in the other, and would keep sending the log to a node that was removed.
+   * <p>The first entry of a leader is one half of its configuration, and it needs senders for that
+   * half only. Ratis would make them for both, so it would fail for a node that is a voter in one
+   * and a listener in the other, and would keep sending the log to a node that was removed.
    */
   void lead() throws IOException {
     synchronized (division) {
@@ -226,8 +229,13 @@ final class ElectionState {
   /** A leader that is leaving stays as a listener, for the reason in {@link MembershipChange}. */
   private RaftConfiguration firstConfiguration(long index) {
     RaftConfiguration latest = division.getRaftConf();
-    List<RaftPeer> voters = List.copyOf(latest.getCurrentPeers(RaftPeerRole.FOLLOWER));
-    List<RaftPeer> listeners = new ArrayList<>(latest.getCurrentPeers(RaftPeerRole.LISTENER));
+    boolean undoes =
+        division.getRaftLog().getLastCommittedIndex() < latest.getLogEntryIndex()
+            && Configurations.voters(latest).mustUndoIfUncommitted();
+    Function<RaftPeerRole, Collection<RaftPeer>> half =
+        undoes ? latest::getPreviousPeers : latest::getCurrentPeers;
+    List<RaftPeer> voters = List.copyOf(half.apply(RaftPeerRole.FOLLOWER));
+    List<RaftPeer> listeners = new ArrayList<>(half.apply(RaftPeerRole.LISTENER));
     RaftPeer self = division.getPeer();
     if (!voters.contains(self) && !listeners.contains(self)) {
       listeners.add(RaftPeer.newBuilder(self).setStartupRole(RaftPeerRole.LISTENER).build());

@@ -2,7 +2,6 @@
 package io.quorumkeep.raft.ratis;
 
 import com.google.protobuf.ByteString;
-import io.quorumkeep.raft.LogPosition;
 import io.quorumkeep.raft.Peer;
 import io.quorumkeep.raft.PeerCallException;
 import io.quorumkeep.raft.PeerChannel;
@@ -10,7 +9,6 @@ import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.election.DiskRecovery;
 import io.quorumkeep.raft.election.TermReport;
 import io.quorumkeep.raft.election.Voters;
-import io.quorumkeep.raft.ratis.storage.Configurations;
 import io.quorumkeep.raft.ratis.transport.RaftMembership;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -97,17 +95,13 @@ final class TermDiscovery implements Runnable {
     if (inForce.isEmpty() || !configurations.knowsCommitted() || state.isInstallingSnapshot()) {
       return ByteString.EMPTY;
     }
-    long term = state.division().getInfo().getCurrentTerm();
-    LogPosition last = ElectionState.lastEntry(state.division());
-    List<Voters> possible =
-        TermReport.possibleConfigurations(
-            term, last, inForce, Configurations.listeners(state.division().getRaftConf()));
-    List<Peer> voters =
-        members.known().stream()
-            .filter(peer ->
-                peer.voter() || possible.stream().anyMatch(each -> each.contains(peer.id())))
-            .toList();
-    return new TermReport(self, term, last, possible, voters).encode();
+    return new TermReport(
+            self,
+            state.division().getInfo().getCurrentTerm(),
+            ElectionState.lastEntry(state.division()),
+            inForce,
+            members.known().stream().filter(Peer::voter).toList())
+        .encode();
   }
 
   @Override

@@ -85,33 +85,32 @@ class DiskRecoveryTest {
       delimiter = '|',
       textBlock =
           """
-          # reports                                  | term | log | pre-vote | refusal
-          ''                                         | 9    | 9.9 | false    | must catch up
-          b                                          | 9    | 9.9 | false    | must catch up
-          b 5 4.7 abc, c                             | 9    | 9.9 | true     | must catch up
-          b 5 4.7 abcd, c 5 4.7 abcd                 | 9    | 9.9 | false    | must catch up
-          b 5 4.7 abc, c 5 4.8 abc                   | 6    | 4.7 | false    | newer log
-          b 5 4.7 ab                                 | 4    | 4.7 | false    | previous disk
-          b 5 4.7 ab                                 | 5    | 4.7 | false    | previous disk
-          b 5 4.7 ab                                 | 5    | 4.7 | true     | ^$
-          b 5 4.7 ab                                 | 6    | 4.7 | false    | ^$
-          x 5 4.9 ab, b 5 4.7 ab                     | 6    | 4.7 | false    | ^$
-          x 5 4.9 ab, b 5 4.7 ab                     | 6    | 4.6 | false    | newer log
+          # reports                                    | term | log | pre-vote | refusal
+          ''                                           | 9    | 9.9 | false    | must catch up
+          b                                            | 9    | 9.9 | false    | must catch up
+          b 5 4.7 abc, c                               | 9    | 9.9 | true     | must catch up
+          b 5 4.7 abcd, c 5 4.7 abcd                   | 9    | 9.9 | false    | must catch up
+          b 5 4.7 ab                                   | 4    | 4.7 | false    | previous disk
+          b 5 4.7 ab                                   | 5    | 4.7 | false    | previous disk
+          b 5 4.7 ab                                   | 5    | 4.7 | true     | ^$
+          b 5 4.7 ab                                   | 6    | 4.7 | false    | ^$
+          x 5 4.9 ab, b 5 4.7 ab                       | 6    | 4.7 | false    | ^$
+          x 5 4.9 ab, b 5 4.7 ab                       | 6    | 4.6 | false    | newer log
+          # The others can elect a leader by themselves, unless they have since removed one.
+          b 5 4.7 abc, c 5 4.7 abc                     | 6    | 4.7 | false    | must catch up
+          b 5 4.7 abc, c 5 4.7 abc, b 5 5.8 abc abc>ab | 6    | 5.8 | false    | ^$
+          # c is being promoted.
+          b 5 4.7 ab ab>abc                            | 7    | 4.7 | false    | must catch up
+          b 5 4.7 ab ab>abc, c 5 4.7 ab ab>abc         | 6    | 4.7 | false    | ^$
+          b 5 4.7 ab>abc, c 5 4.8 ab>abc               | 6    | 4.7 | false    | newer log
+          b 5 4.7 ab>abc, c 5 4.8 ab>abc abc           | 6    | 4.8 | false    | must catch up
           # The silent c is being removed, and every quorum has b once the joint entry is committed.
-          b 5 4.7 abc>ab ab                          | 7    | 4.7 | false    | ^$
-          b 5 4.7 abc>ab                             | 7    | 4.7 | false    | ^$
-          b 5 4.7 abc>ab ab                          | 6    | 4.7 | false    | previous disk
-          b 5 4.7 abc>ab ab                          | 7    | 4.6 | false    | newer log
-          b 5 4.7 abc abc>ab                         | 7    | 4.7 | false    | must catch up
-          b 5 4.7 ab>abc                             | 7    | 4.7 | false    | must catch up
-          x 5 4.9 abc>ab, b 5 4.7 abc                | 7    | 4.7 | false    | must catch up
-          # b may have missed the promotion of the listener c, which the listener x cannot rule out.
-          b 5 4.7 ab ab>abc                          | 7    | 4.7 | false    | must catch up
-          x 4 4.8 ab, b 5 4.7 ab ab>abc              | 7    | 4.7 | false    | must catch up
-          b 5 4.7 ab ab>abc, c 4 4.7 ab              | 7    | 4.7 | false    | ^$
-          b 5 4.7 ab ab>abc, c 5 5.9 abc             | 7    | 4.7 | false    | newer log
-          # The silent d may lead, and commit with c and an acknowledgment of the old disk.
-          b 5 4.7 abcd>abc abc, c 5 4.7 abcd>abc abc | 7    | 4.7 | false    | must catch up
+          b 5 4.7 abc>ab ab                            | 7    | 4.7 | false    | ^$
+          b 5 4.7 abc>ab                               | 7    | 4.7 | false    | ^$
+          b 5 4.7 abc>ab ab                            | 6    | 4.7 | false    | previous disk
+          b 5 4.7 abc>ab ab                            | 7    | 4.6 | false    | newer log
+          b 5 4.7 abc abc>ab                           | 7    | 4.7 | false    | must catch up
+          x 5 4.9 abc>ab, b 5 4.7 abc abc>ab           | 7    | 4.7 | false    | must catch up
           """)
   void givenNoLeader_whenAskedForAVote_thenItNeedsAllReportsAndANewTerm(
       String reports, long term, String log, boolean preVote, String refusal) {
@@ -154,6 +153,30 @@ class DiskRecoveryTest {
 
     assertThat(recovery.caughtUp(at(applied)))
         .isEqualTo(forgotten == null ? OptionalLong.empty() : OptionalLong.of(forgotten));
+  }
+
+  @Test
+  void givenLaterReportOfAHigherTerm_whenFindingsAreRefined_thenNoVoteInThatTermIsAllowed() {
+    Findings first = new Findings(5, 6, at("4.7"), false, false);
+
+    assertThat(first.refinedBy(new Findings(9, 9, at("4.7"), true, false)).voteTerm()).isEqualTo(9);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ab>abc, true",
+    "ab>a, true",
+    "abc>abcd, true",
+    "abcd>abc, true",
+    "abc>ab, false",
+    "a>ab, false",
+    "a, false",
+    "abc>abc, false",
+    "abc>abd, false"
+  })
+  void givenUncommittedChange_whenALeaderIsElected_thenItUndoesWhatOldVotersCouldMiss(
+      String configuration, boolean undoes) {
+    assertThat(Notation.voters(configuration).mustUndoIfUncommitted()).isEqualTo(undoes);
   }
 
   @Test

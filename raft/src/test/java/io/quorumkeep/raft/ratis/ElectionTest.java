@@ -109,23 +109,25 @@ class ElectionTest {
       cluster.start("n3");
       cluster.changeTo(Members.parse("12+3"));
       cluster.settle(THREE);
-      // The leader cannot commit the joint entry, and steps down. n2 then votes for n1 or n3,
-      // which leaves the joint configuration, and commits without n2.
+      cluster.lead("n1");
+      long term = cluster.node("n1").log().status().term();
+      // The leader cannot commit the joint entry, and steps down. n2 then votes for n1 or n3.
       cluster.network().apply(losingAppendsFromTheJointEntryOn("n2"));
-      cluster.changeTo(Members.parse("123"));
-      cluster.write(List.of("n1", "n3"));
-      cluster.network().isolate("n3");
-
-      cluster.restartEmpty("n1");
-      cluster.network().apply(ScriptedNetwork.Rule.NONE);
+      var unused = cluster.requestChange(cluster.node("n1"), Members.parse("123"));
+      RaftServer.Division promoted = cluster.node("n3").division();
 
       cluster.await(
-          "n1 to wait for n3, or n2 to lead",
-          () ->
-              cluster.node("n1").electionProblem().orElse("").endsWith("from n3")
-                  || cluster.leads("n2"));
-      assertThat(cluster.leads("n2")).as("n2 leads without the acknowledged entry").isFalse();
+          "the first entry of another term", () -> ElectionState.lastEntry(promoted).term() > term);
+
+      // With all three as voters, n1 and n3 would commit entries of which n2 could report nothing.
+      assertThat(Members.of(cluster.node("n3").log().status().members()))
+          .isEqualTo(Members.parse("12+3"));
+      cluster.network().isolate("n3");
+      cluster.restartEmpty("n1");
+      cluster.network().apply(ScriptedNetwork.Rule.NONE);
+      cluster.write(List.of("n1", "n2"));
       cluster.network().mend("n3");
+      cluster.changeTo(Members.parse("123"));
       cluster.assertSafe(THREE);
     }
   }

@@ -18,14 +18,11 @@ public final class Configurations {
     return new Voters(ids(configuration.getCurrentPeers()), ids(configuration.getPreviousPeers()));
   }
 
-  /** In a joint configuration, those of both halves. */
-  public static Set<PeerId> listeners(RaftConfiguration configuration) {
-    return ids(configuration.getAllPeers(RaftPeerRole.LISTENER));
-  }
-
   /** Ratis's own {@code equals} ignores listeners. */
   public static boolean isSame(RaftConfiguration one, RaftConfiguration other) {
-    return one.equals(other) && listeners(one).equals(listeners(other));
+    return one.equals(other)
+        && ids(one.getAllPeers(RaftPeerRole.LISTENER))
+            .equals(ids(other.getAllPeers(RaftPeerRole.LISTENER)));
   }
 
   private static Set<PeerId> ids(Collection<RaftPeer> peers) {
