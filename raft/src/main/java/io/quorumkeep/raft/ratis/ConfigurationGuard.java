@@ -3,6 +3,7 @@ package io.quorumkeep.raft.ratis;
 
 import io.quorumkeep.raft.HaltPolicy;
 import io.quorumkeep.raft.LogPosition;
+import io.quorumkeep.raft.PeerId;
 import io.quorumkeep.raft.ReplicaFaultException;
 import io.quorumkeep.raft.election.Voters;
 import io.quorumkeep.raft.ratis.storage.BaseConfiguration;
@@ -35,6 +36,7 @@ final class ConfigurationGuard {
   private final HaltPolicy haltPolicy;
 
   private boolean isFenced;
+  private volatile List<Voters> lastVerified = List.of();
 
   ConfigurationGuard(ElectionState state, ConfigurationHistory history, HaltPolicy haltPolicy) {
 
@@ -95,7 +97,8 @@ final class ConfigurationGuard {
       List<RaftConfiguration> inForce = history.inForce();
       Optional<String> violation = violation(latest(inForce));
       if (violation.isEmpty()) {
-        return inForce.stream().map(Configurations::voters).toList();
+        lastVerified = inForce.stream().map(Configurations::voters).toList();
+        return lastVerified;
       }
       isFenced = true;
       haltPolicy.halt(
@@ -103,6 +106,11 @@ final class ConfigurationGuard {
           new ReplicaFaultException(ReplicaFaultException.Kind.DIVERGED, violation.get()));
       return List.of();
     });
+  }
+
+  /** Whether a node votes in a configuration that the last {@link #verify} found. Never blocks. */
+  boolean mayBeVoter(PeerId node) {
+    return lastVerified.stream().anyMatch(voters -> voters.contains(node));
   }
 
   private Optional<String> violation(RaftConfiguration expected) throws IOException {

@@ -157,7 +157,7 @@ public final class RatisNode implements RaftNode {
 
     configurations.restore();
     elections.start(electionState, configurations);
-    parts.strangers().start(division, channel);
+    parts.strangers().start(division, configurations, channel);
     parts.termDiscovery().start(electionState, configurations, channel);
     parts.configurationDiscovery().start(electionState, configurations, channel);
     startWatches(settings, parts, otherFirst);

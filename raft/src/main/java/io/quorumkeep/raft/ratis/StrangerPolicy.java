@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>It may have been added while this member was away, and the two may be the only majority. So a
  * stranger is heard once this member has had no leader for a while. A former member never is,
  * because removing a node is how its certificate is revoked. Those that left before this member
- * came, it learns from its leader.
+ * came, it learns from its leader. A voter is not a former member until this member knows that its
+ * removal is committed, because another leader may have undone it.
  */
 final class StrangerPolicy implements Runnable {
   static final String METHOD = "ListFormerMembers";
@@ -59,9 +60,9 @@ final class StrangerPolicy implements Runnable {
     this.timeouts = timeouts;
   }
 
-  void start(RaftServer.Division division, PeerChannel channel) {
+  void start(RaftServer.Division division, ConfigurationGuard configurations, PeerChannel channel) {
     ledNanos = System.nanoTime();
-    started = new Started(division, channel);
+    started = new Started(division, configurations, channel);
   }
 
   /** A member with a new disk knows too little to judge a stranger's log. */
@@ -75,7 +76,7 @@ final class StrangerPolicy implements Runnable {
       return leader.toString().equals(node.value());
     }
     return !voteGuard.isNew()
-        && !known.contains(node.value())
+        && (!known.contains(node.value()) || now.configurations().mayBeVoter(node))
         && System.nanoTime() - ledNanos > timeouts.max().toNanos() * TIMEOUTS_UNTIL_STRANGERS;
   }
 
@@ -125,5 +126,6 @@ final class StrangerPolicy implements Runnable {
             });
   }
 
-  private record Started(RaftServer.Division division, PeerChannel channel) {}
+  private record Started(
+      RaftServer.Division division, ConfigurationGuard configurations, PeerChannel channel) {}
 }

@@ -100,7 +100,9 @@ final class TermDiscovery implements Runnable {
             state.division().getInfo().getCurrentTerm(),
             ElectionState.lastEntry(state.division()),
             inForce,
-            members.known().stream().filter(Peer::voter).toList())
+            members.known().stream()
+                .filter(peer -> peer.voter() || configurations.mayBeVoter(peer.id()))
+                .toList())
         .encode();
   }
 

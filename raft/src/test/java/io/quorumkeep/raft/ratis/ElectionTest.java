@@ -132,6 +132,91 @@ class ElectionTest {
     }
   }
 
+  @Test
+  void givenUndonePromotionThatIsNotCommitted_whenAVoterLosesItsDisk_thenALeaderIsElected() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 2, 3)) {
+      cluster.settle(List.of("n1", "n2"));
+      cluster.start("n3");
+      cluster.changeTo(Members.parse("12+3"));
+      cluster.settle(THREE);
+      cluster.lead("n1");
+      long term = cluster.node("n1").log().status().term();
+      RaftServer.Division other = cluster.node("n2").division();
+      long joint = cluster.node("n1").division().getRaftLog().getNextIndex();
+      cluster
+          .network()
+          .apply(
+              new ScriptedNetwork.Rule() {
+                @Override
+                public @Nullable Object request(Route route, Object message) {
+                  return isVoteNotFor("n1", route, message) ? null : message;
+                }
+
+                @Override
+                public boolean deliversResponse(Route route, Object message) {
+                  return !(route.callee().equals("n2")
+                      && message instanceof AppendEntriesReplyProto reply
+                      && reply.getMatchIndex() >= joint);
+                }
+              });
+      var unused = cluster.requestChange(cluster.node("n1"), Members.parse("123"));
+      cluster.await("the joint entry", () -> ElectionState.lastEntry(other).index() >= joint);
+      cluster.crash("n1");
+      cluster.start("n1");
+      cluster.await("the undoing entry", () -> ElectionState.lastEntry(other).term() > term);
+
+      cluster.restartEmpty("n1");
+      cluster.network().apply(ScriptedNetwork.Rule.NONE);
+
+      cluster.assertSafe(THREE);
+    }
+  }
+
+  @Test
+  void givenUndoneRemovalThatTheOldLeaderCompleted_whenOnlyThatNodeCanWin_thenItIsElected() {
+    List<String> four = List.of("n1", "n2", "n3", "n4");
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 4, 4)) {
+      cluster.settle(four);
+      cluster.lead("n1");
+      RaftServer.Division old = cluster.node("n1").division();
+      long joint = old.getRaftLog().getNextIndex();
+      // Only n1 learns that the joint entry is committed, and has the final one.
+      cluster
+          .network()
+          .apply(
+              new ScriptedNetwork.Rule() {
+                @Override
+                public @Nullable Object request(Route route, Object message) {
+                  boolean tellsCommit =
+                      route.caller().equals("n1")
+                          && message instanceof AppendEntriesRequestProto append
+                          && append.getLeaderCommit() >= joint;
+                  return tellsCommit || isVoteNotFor("n2", route, message) ? null : message;
+                }
+              });
+      var unusedChange = cluster.requestChange(cluster.node("n1"), Members.parse("123"));
+      cluster.await("the final entry", () -> old.getRaftConf().getLogEntryIndex() > joint);
+      cluster.network().isolate("n1");
+      cluster.settle(List.of("n2", "n3", "n4"));
+      cluster.network().isolate("n3");
+      RaftServer.Division newest = cluster.node("n4").division();
+      long next = newest.getRaftLog().getNextIndex();
+      var unusedWrite = cluster.propose(cluster.node("n2"), 0);
+      cluster.await("the entry on n4", () -> newest.getRaftLog().getNextIndex() > next);
+
+      cluster.crash("n2");
+      cluster.network().mend("n1");
+      cluster.network().mend("n3");
+      cluster.network().apply(ScriptedNetwork.Rule.NONE);
+
+      cluster.assertSafe(List.of("n1", "n3", "n4"));
+    }
+  }
+
+  private static boolean isVoteNotFor(String candidate, Route route, Object message) {
+    return message instanceof RequestVoteRequestProto && !route.caller().equals(candidate);
+  }
+
   private static ScriptedNetwork.Rule losingAppendsFromTheJointEntryOn(String node) {
     AtomicBoolean isLosing = new AtomicBoolean();
     return new ScriptedNetwork.Rule() {
