@@ -110,6 +110,9 @@ class DiskRecoveryTest {
           b 5 4.7 abc>ab ab                            | 6    | 4.7 | false    | previous disk
           b 5 4.7 abc>ab ab                            | 7    | 4.6 | false    | newer log
           b 5 4.7 abc abc>ab                           | 7    | 4.7 | false    | must catch up
+          # Where three remain, the silent d may still lead and commit with one of them.
+          b 5 4.7 abcd>abc abc>ab, c 5 4.7 abc         | 7    | 4.7 | false    | must catch up
+          # A listener's report does not replace what the voter itself knows.
           x 5 4.9 abc>ab, b 5 4.7 abc abc>ab           | 7    | 4.7 | false    | must catch up
           """)
   void givenNoLeader_whenAskedForAVote_thenItNeedsAllReportsAndANewTerm(
