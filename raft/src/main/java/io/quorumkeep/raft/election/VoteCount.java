@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ public final class VoteCount {
   private final Map<PeerId, String> refusals = new HashMap<>();
   private long highestTerm;
   private boolean isSplit;
+  private boolean isConfirmation;
 
   VoteCount(VoteRequest request, Voters voters) {
     this.request = request;
@@ -36,9 +38,9 @@ public final class VoteCount {
     return highestTerm;
   }
 
-  /** Whom to ask. */
-  public List<PeerId> others() {
-    return voters.all().filter(voter -> !voter.equals(request.candidate())).toList();
+  /** The voters that have yet to respond. */
+  public List<PeerId> awaited() {
+    return missing().filter(voter -> !refusals.containsKey(voter)).toList();
   }
 
   /** Counts the response that came from the address of {@code voter}. */
@@ -70,6 +72,30 @@ public final class VoteCount {
     return !isSuperseded() && voters.isQuorum(granted::contains);
   }
 
+  /**
+   * The round that must be won too before the winner of this one may lead, if there is one.
+   *
+   * <p>A voter with a new disk learns from the others whether a term has a leader ({@link
+   * TermSurvey}). That works only if the leader's voters all held their votes at one moment. For
+   * example, a votes for e and loses its disk. The others know nothing of that term, so a helps the
+   * old leader commit an entry. If d then grants e's late request, e would lead without that entry.
+   *
+   * <p>So the candidate asks the same voters again. Those that confirm their votes held them
+   * between the two rounds. A single vote needs no confirmation, because the candidate held its own
+   * when that one was cast.
+   */
+  public Optional<VoteCount> confirmation() {
+    long votesOfOthers =
+        granted.stream().filter(voter -> !voter.equals(request.candidate())).count();
+    if (request.preVote() || isConfirmation || votesOfOthers <= 1) {
+      return Optional.empty();
+    }
+    VoteCount next = new VoteCount(request, voters);
+    next.isConfirmation = true;
+    missing().forEach(voter -> next.refuse(voter, whyMissing(voter)));
+    return Optional.of(next);
+  }
+
   /** Whether no further response can win the round. */
   public boolean isLost() {
     return isSuperseded() || !voters.isQuorum(voter -> !refusals.containsKey(voter));
@@ -77,7 +103,7 @@ public final class VoteCount {
 
   /** Whether to stop waiting. A candidate without a quorum still collects the reasons. */
   public boolean isOver() {
-    return isWon() || isSuperseded() || missing().allMatch(refusals::containsKey);
+    return isWon() || isSuperseded() || awaited().isEmpty();
   }
 
   /**
@@ -94,8 +120,12 @@ public final class VoteCount {
   /** Why each missing vote is missing. */
   public String missingVotes() {
     return missing()
-        .map(voter -> voter + " " + refusals.getOrDefault(voter, "did not respond in time"))
+        .map(voter -> voter + " " + whyMissing(voter))
         .collect(Collectors.joining("; "));
+  }
+
+  private String whyMissing(PeerId voter) {
+    return refusals.getOrDefault(voter, "did not respond in time");
   }
 
   private Stream<PeerId> missing() {

@@ -180,7 +180,7 @@ final class Candidate implements AutoCloseable {
     return Optional.of(candidacy.round(term, preVote));
   }
 
-  /** After a pre-vote that was won comes the vote, and after that the leadership. */
+  /** A pre-vote that was won leads to the vote, its confirmation, and the leadership. */
   private Optional<VoteCount> roundAfter(VoteCount round) throws IOException {
     if (!conclude(round)) {
       return Optional.empty();
@@ -192,8 +192,11 @@ final class Candidate implements AutoCloseable {
     if (round.request().preVote()) {
       return Optional.of(candidacy.round(state.beginTerm(), /* preVote= */ false));
     }
-    state.lead();
-    return Optional.empty();
+    Optional<VoteCount> confirmation = round.confirmation();
+    if (confirmation.isEmpty()) {
+      state.lead();
+    }
+    return confirmation;
   }
 
   private Candidacy candidacy() throws IOException {
@@ -234,7 +237,7 @@ final class Candidate implements AutoCloseable {
         && info.getCurrentTerm() == round.request().term();
   }
 
-  /** Asks all other voters, and waits until it has won, all have responded, or time is up. */
+  /** Asks the other voters, and waits until it has won, all have responded, or time is up. */
   private void ask(VoteCount round) throws InterruptedException {
     Optional<String> ownRefusal = voteGuard.refusal(round.request());
     if (ownRefusal.isPresent()) {
@@ -243,7 +246,7 @@ final class Candidate implements AutoCloseable {
     BlockingQueue<Runnable> responses = new LinkedBlockingQueue<>();
     List<Future<?>> pending = new ArrayList<>();
     try {
-      for (PeerId voter : round.others()) {
+      for (PeerId voter : round.awaited()) {
         pending.add(calls.submit(() -> responses.add(call(round, voter))));
       }
       long start = System.nanoTime();

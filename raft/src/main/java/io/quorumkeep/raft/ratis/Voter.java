@@ -31,7 +31,9 @@ record Voter(ElectionState state, ElectionTimeouts timeouts) {
     }
     // A pre-vote leaves the timeout running, or a node that cannot win could hold up this one.
     if (response.granted() && !request.preVote()) {
-      LOG.info("voting for {} in term {}", request.candidate(), response.term());
+      if (state.votedFor() == null) {
+        LOG.info("voting for {} in term {}", request.candidate(), response.term());
+      }
       state.vote(RaftPeerId.valueOf(request.candidate().value()));
     } else {
       state.persist();

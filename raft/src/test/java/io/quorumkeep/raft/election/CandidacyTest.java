@@ -8,6 +8,7 @@ import static io.quorumkeep.raft.election.Notation.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,7 +78,7 @@ class CandidacyTest {
       boolean over) {
     VoteCount round = round(inForce);
 
-    ids(yes).forEach(voter -> round.add(voter, new VoteResponse(voter, true, 5, at("4.7"))));
+    grant(round, yes);
     ids(no).forEach(voter -> round.add(voter, new VoteResponse(voter, false, 4, at("4.7"))));
     ids(later).forEach(voter -> round.add(voter, new VoteResponse(voter, true, 6, at("4.7"))));
 
@@ -89,6 +90,7 @@ class CandidacyTest {
   @Test
   void givenMissingVotes_whenListed_thenEachHasItsReason() {
     VoteCount round = round("abcdef>abcde");
+    assertThat(round.awaited()).isEqualTo(ids("bcdef"));
 
     round.add(id("b"), new VoteResponse(id("x"), true, 5, at("4.7")));
     round.add(id("c"), new VoteResponse(id("c"), true, 6, at("4.7")));
@@ -96,7 +98,7 @@ class CandidacyTest {
     round.add(id("e"), new VoteResponse(id("e"), false, 5, at("4.7")));
 
     assertThat(round.request()).isEqualTo(new VoteRequest(id("a"), 5, at("4.7"), false));
-    assertThat(round.others()).isEqualTo(ids("bcdef"));
+    assertThat(round.awaited()).isEqualTo(ids("f"));
     assertThat(round.missingVotes().split("; ", -1))
         .containsExactly(
             "b is not at its address, where x responds",
@@ -106,8 +108,62 @@ class CandidacyTest {
             "f did not respond in time");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # in force   | pre-vote | yes | no | asked again
+          a            | false    | ''  | '' | ''
+          abc          | false    | b   | '' | ''
+          ab ab>abc    | false    | b   | '' | ''
+          abc          | false    | bc  | a  | bc
+          abc>bc bc    | false    | bc  | '' | bc
+          abc abc>abcd | false    | bd  | '' | bd
+          abcde        | false    | ce  | b  | ce
+          abcde        | true     | ce  | '' | ''
+          """)
+  void givenRoundThatIsWon_whenSeveralOthersVoted_thenTheSameVotersMustConfirmOnce(
+      String inForce, boolean preVote, String yes, String no, String askedAgain) {
+    VoteCount round = grant(candidacy(inForce).round(5, preVote), yes);
+    ids(no).forEach(voter -> round.refuse(voter, "says no"));
+
+    Optional<VoteCount> confirmation = round.confirmation();
+
+    assertThat(round.isWon()).isTrue();
+    assertThat(confirmation.map(VoteCount::awaited).orElse(List.of())).isEqualTo(ids(askedAgain));
+    assertThat(confirmation.isPresent()).isEqualTo(!askedAgain.isEmpty());
+    confirmation.ifPresent(again -> {
+      assertThat(again.request()).isEqualTo(round.request());
+      assertThat(again.isWon()).isFalse();
+      assertThat(grant(again, askedAgain).isWon()).isTrue();
+      assertThat(again.confirmation()).isEmpty();
+    });
+  }
+
+  @Test
+  void givenVoterThatDoesNotConfirm_whenCounted_thenNoOtherTakesItsPlace() {
+    VoteCount round = round("abcde");
+    round.refuse(id("b"), "cannot be reached");
+    VoteCount again = grant(round, "cd").confirmation().orElseThrow();
+
+    grant(again, "c").refuse(id("d"), "has a new disk");
+
+    assertThat(again.isLost()).isTrue();
+    assertThat(again.missingVotes())
+        .isEqualTo("b cannot be reached; d has a new disk; e did not respond in time");
+  }
+
+  private static VoteCount grant(VoteCount round, String voters) {
+    ids(voters).forEach(voter -> round.add(voter, new VoteResponse(voter, true, 5, at("4.7"))));
+    return round;
+  }
+
   private static VoteCount round(String inForce) {
-    return new Candidacy(id("a"), configurations(inForce), at("4.7"), true, true, false)
-        .round(5, false);
+    return candidacy(inForce).round(5, false);
+  }
+
+  private static Candidacy candidacy(String inForce) {
+    return new Candidacy(id("a"), configurations(inForce), at("4.7"), true, true, false);
   }
 }

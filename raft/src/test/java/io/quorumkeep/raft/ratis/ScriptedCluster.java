@@ -102,11 +102,19 @@ final class ScriptedCluster implements AutoCloseable {
   }
 
   void start(String name, boolean listsAll) {
+    start(name, listsAll, timeouts);
+  }
+
+  void start(String name, ElectionTimeouts own) {
+    start(name, /* listsAll= */ false, own);
+  }
+
+  private void start(String name, boolean listsAll, ElectionTimeouts own) {
     RaftSettings settings =
         RaftSettings.builder(
                 files.clusterId(), files.peer(name), files.directory(name), files.pki().node(name))
             .initialPeers(listsAll ? files.peers() : files.peers().subList(0, firstVoters))
-            .electionTimeouts(timeouts)
+            .electionTimeouts(own)
             .bindHost("127.0.0.1")
             .limits(TestCluster.snapshotEvery(1_000_000))
             .allowNonDurableDirectories(true)
