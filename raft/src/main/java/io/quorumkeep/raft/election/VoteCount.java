@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The responses to one round of pre-votes or votes, including the candidate's own. Not thread-safe.
@@ -19,13 +20,24 @@ public final class VoteCount {
   private final Voters voters;
   private final Set<PeerId> granted = new HashSet<>();
   private final Map<PeerId, String> refusals = new HashMap<>();
+
+  /** The incarnation of each other voter that has granted the request. */
+  private final Map<PeerId, Long> incarnations = new HashMap<>();
+
+  /** The round that this one confirms, if any. */
+  private final @Nullable VoteCount won;
+
   private long highestTerm;
   private boolean isSplit;
-  private boolean isConfirmation;
 
   VoteCount(VoteRequest request, Voters voters) {
+    this(request, voters, /* won= */ null);
+  }
+
+  private VoteCount(VoteRequest request, Voters voters, @Nullable VoteCount won) {
     this.request = request;
     this.voters = voters;
+    this.won = won;
     this.highestTerm = request.term();
     granted.add(request.candidate());
   }
@@ -38,9 +50,9 @@ public final class VoteCount {
     return highestTerm;
   }
 
-  /** The voters that have yet to respond. */
-  public List<PeerId> awaited() {
-    return missing().filter(voter -> !refusals.containsKey(voter)).toList();
+  /** Whom to ask. */
+  public List<PeerId> others() {
+    return voters.all().filter(voter -> !voter.equals(request.candidate())).toList();
   }
 
   /** Counts the response that came from the address of {@code voter}. */
@@ -52,14 +64,21 @@ public final class VoteCount {
     highestTerm = Math.max(highestTerm, response.term());
     if (response.term() > request.term()) {
       refuse(voter, "is in a later term");
+    } else if (response.granted() && won != null && !won.hasVoteOf(response)) {
+      refuse(voter, "voted late, or has restarted since");
     } else if (response.granted()) {
       granted.add(voter);
+      incarnations.put(voter, response.incarnation());
     } else if (response.last().isNewerThan(request.last())) {
       refuse(voter, "has a newer log");
     } else {
       isSplit = !request.preVote();
       refuse(voter, "follows a leader or another candidate");
     }
+  }
+
+  private boolean hasVoteOf(VoteResponse later) {
+    return Long.valueOf(later.incarnation()).equals(incarnations.get(later.voter()));
   }
 
   /** Notes that a voter, which may be the candidate, gives no vote. */
@@ -73,27 +92,22 @@ public final class VoteCount {
   }
 
   /**
-   * The round that must be won too before the winner of this one may lead, if there is one.
+   * The round that the winner of this one must also win before it may lead, if there is one.
    *
-   * <p>A voter with a new disk learns from the others whether a term has a leader ({@link
-   * TermSurvey}). That works only if the leader's voters all held their votes at one moment. For
-   * example, a votes for e and loses its disk. The others know nothing of that term, so a helps the
-   * old leader commit an entry. If d then grants e's late request, e would lead without that entry.
+   * <p>A voter with a new disk learns the highest term from the others ({@link TermSurvey}). That
+   * includes the term of every leader only if its voters all held their votes at one moment. For
+   * example, of five voters, a votes for e and loses its disk. The others know nothing of that
+   * term, so a helps the old leader commit an entry. If d then grants a delayed request of e, e
+   * would lead without that entry.
    *
-   * <p>So the candidate asks the same voters again. Those that confirm their votes held them
-   * between the two rounds. A single vote needs no confirmation, because the candidate held its own
-   * when that one was cast.
+   * <p>So the candidate asks again, and counts only voters that grant both requests without a
+   * restart. They all held their votes between the two rounds. A single vote needs no confirmation,
+   * because the candidate held its own when that one was cast.
    */
   public Optional<VoteCount> confirmation() {
-    long votesOfOthers =
-        granted.stream().filter(voter -> !voter.equals(request.candidate())).count();
-    if (request.preVote() || isConfirmation || votesOfOthers <= 1) {
-      return Optional.empty();
-    }
-    VoteCount next = new VoteCount(request, voters);
-    next.isConfirmation = true;
-    missing().forEach(voter -> next.refuse(voter, whyMissing(voter)));
-    return Optional.of(next);
+    return request.preVote() || won != null || incarnations.size() <= 1
+        ? Optional.empty()
+        : Optional.of(new VoteCount(request, voters, this));
   }
 
   /** Whether no further response can win the round. */
@@ -103,7 +117,7 @@ public final class VoteCount {
 
   /** Whether to stop waiting. A candidate without a quorum still collects the reasons. */
   public boolean isOver() {
-    return isWon() || isSuperseded() || awaited().isEmpty();
+    return isWon() || isSuperseded() || missing().allMatch(refusals::containsKey);
   }
 
   /**
@@ -120,12 +134,8 @@ public final class VoteCount {
   /** Why each missing vote is missing. */
   public String missingVotes() {
     return missing()
-        .map(voter -> voter + " " + whyMissing(voter))
+        .map(voter -> voter + " " + refusals.getOrDefault(voter, "did not respond in time"))
         .collect(Collectors.joining("; "));
-  }
-
-  private String whyMissing(PeerId voter) {
-    return refusals.getOrDefault(voter, "did not respond in time");
   }
 
   private Stream<PeerId> missing() {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The configuration is not part of it (section 4.1). This member may have missed the entry that
  * added the candidate, or the one that made itself a voter. The candidate knows whose votes count.
  *
+ * @param incarnation a random number that it has drawn at its start
  * @param votedFor who got its vote in {@code term}
  * @param leader the leader of {@code term}, if it knows one
  * @param hearsLeader whether it leads, or has heard the leader within the shortest election timeout
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record VoterState(
     PeerId self,
+    long incarnation,
     long term,
     @Nullable PeerId votedFor,
     @Nullable PeerId leader,
@@ -33,7 +35,7 @@ public record VoterState(
     // before a quorum has reached the previous one, which TermSurvey relies on.
     boolean adoptsTerm = granted || !request.preVote();
     return new VoteResponse(
-        self, granted, adoptsTerm ? Math.max(term, request.term()) : term, last);
+        self, incarnation, granted, adoptsTerm ? Math.max(term, request.term()) : term, last);
   }
 
   /** A node that was cut off, or removed, must not depose a leader that others still hear. */

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds this member's elections, a pre-vote and then a vote, when Ratis has timed the leader out.
+ * Holds this member's elections when Ratis has timed the leader out.
  *
  * <p>{@link Candidacy} and {@link VoteCount} decide. Between elections, its thread runs the checks
  * of {@link ConfigurationGuard}.
@@ -180,7 +180,7 @@ final class Candidate implements AutoCloseable {
     return Optional.of(candidacy.round(term, preVote));
   }
 
-  /** A pre-vote that was won leads to the vote, its confirmation, and the leadership. */
+  /** After the pre-vote come the vote, its confirmation if it needs one, and the leadership. */
   private Optional<VoteCount> roundAfter(VoteCount round) throws IOException {
     if (!conclude(round)) {
       return Optional.empty();
@@ -237,7 +237,7 @@ final class Candidate implements AutoCloseable {
         && info.getCurrentTerm() == round.request().term();
   }
 
-  /** Asks the other voters, and waits until it has won, all have responded, or time is up. */
+  /** Asks all other voters, and waits until it has won, all have responded, or time is up. */
   private void ask(VoteCount round) throws InterruptedException {
     Optional<String> ownRefusal = voteGuard.refusal(round.request());
     if (ownRefusal.isPresent()) {
@@ -246,7 +246,7 @@ final class Candidate implements AutoCloseable {
     BlockingQueue<Runnable> responses = new LinkedBlockingQueue<>();
     List<Future<?>> pending = new ArrayList<>();
     try {
-      for (PeerId voter : round.awaited()) {
+      for (PeerId voter : round.others()) {
         pending.add(calls.submit(() -> responses.add(call(round, voter))));
       }
       long start = System.nanoTime();

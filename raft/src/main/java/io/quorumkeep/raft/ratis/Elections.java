@@ -4,6 +4,7 @@ package io.quorumkeep.raft.ratis;
 import io.quorumkeep.raft.config.ElectionTimeouts;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
@@ -42,7 +43,8 @@ final class Elections implements ServerInterceptor, AutoCloseable {
   void start(ElectionState state, ConfigurationGuard configurations) throws IOException {
     state.startAsFollower();
     Candidate candidate = new Candidate(state, configurations, voteGuard, timeouts);
-    running = new Running(state.division(), new Voter(state, timeouts), candidate);
+    Voter voter = new Voter(state, timeouts, ThreadLocalRandom.current().nextLong());
+    running = new Running(state.division(), voter, candidate);
     candidate.start();
   }
 

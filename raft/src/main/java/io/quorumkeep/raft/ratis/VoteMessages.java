@@ -34,9 +34,15 @@ final class VoteMessages {
         .build();
   }
 
+  /**
+   * The call ID carries the incarnation. Older builds ignore it in a reply, and themselves return
+   * that of the request, which is 0.
+   */
   static RequestVoteReplyProto reply(RequestVoteRequestProto request, VoteResponse response) {
     return RequestVoteReplyProto.newBuilder()
-        .setServerReply(replyHeader(request.getServerRequest(), response.granted()))
+        .setServerReply(
+            replyHeader(request.getServerRequest(), response.granted()).toBuilder()
+                .setCallId(response.incarnation()))
         .setTerm(response.term())
         .setLastEntry(toProto(response.last()))
         .build();
@@ -63,6 +69,7 @@ final class VoteMessages {
   static VoteResponse decode(RequestVoteReplyProto reply) {
     return new VoteResponse(
         new PeerId(reply.getServerReply().getReplyId().toStringUtf8()),
+        reply.getServerReply().getCallId(),
         reply.getServerReply().getSuccess(),
         reply.getTerm(),
         fromProto(reply.getLastEntry()));

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the {@link VoterState} from Ratis, and makes its decision durable. */
-record Voter(ElectionState state, ElectionTimeouts timeouts) {
+record Voter(ElectionState state, ElectionTimeouts timeouts, long incarnation) {
   private static final Logger LOG = LoggerFactory.getLogger(Voter.class);
 
   RequestVoteReplyProto answer(RequestVoteRequestProto message) throws IOException {
@@ -54,6 +54,7 @@ record Voter(ElectionState state, ElectionTimeouts timeouts) {
                 && Candidate.silenceMillis(info) < timeouts.min().toMillis());
     return new VoterState(
         state.self(),
+        incarnation,
         info.getCurrentTerm(),
         state.votedFor(),
         leader,

@@ -79,8 +79,8 @@ class CandidacyTest {
     VoteCount round = round(inForce);
 
     grant(round, yes);
-    ids(no).forEach(voter -> round.add(voter, new VoteResponse(voter, false, 4, at("4.7"))));
-    ids(later).forEach(voter -> round.add(voter, new VoteResponse(voter, true, 6, at("4.7"))));
+    ids(no).forEach(voter -> round.add(voter, new VoteResponse(voter, 1, false, 4, at("4.7"))));
+    ids(later).forEach(voter -> round.add(voter, new VoteResponse(voter, 1, true, 6, at("4.7"))));
 
     assertThat(List.of(round.isWon(), round.isLost(), round.isOver()))
         .containsExactly(won, lost, over);
@@ -90,15 +90,14 @@ class CandidacyTest {
   @Test
   void givenMissingVotes_whenListed_thenEachHasItsReason() {
     VoteCount round = round("abcdef>abcde");
-    assertThat(round.awaited()).isEqualTo(ids("bcdef"));
 
-    round.add(id("b"), new VoteResponse(id("x"), true, 5, at("4.7")));
-    round.add(id("c"), new VoteResponse(id("c"), true, 6, at("4.7")));
-    round.add(id("d"), new VoteResponse(id("d"), false, 5, at("4.8")));
-    round.add(id("e"), new VoteResponse(id("e"), false, 5, at("4.7")));
+    round.add(id("b"), new VoteResponse(id("x"), 1, true, 5, at("4.7")));
+    round.add(id("c"), new VoteResponse(id("c"), 1, true, 6, at("4.7")));
+    round.add(id("d"), new VoteResponse(id("d"), 1, false, 5, at("4.8")));
+    round.add(id("e"), new VoteResponse(id("e"), 1, false, 5, at("4.7")));
 
     assertThat(round.request()).isEqualTo(new VoteRequest(id("a"), 5, at("4.7"), false));
-    assertThat(round.awaited()).isEqualTo(ids("f"));
+    assertThat(round.others()).isEqualTo(ids("bcdef"));
     assertThat(round.missingVotes().split("; ", -1))
         .containsExactly(
             "b is not at its address, where x responds",
@@ -113,49 +112,55 @@ class CandidacyTest {
       delimiter = '|',
       textBlock =
           """
-          # in force   | pre-vote | yes | no | asked again
-          a            | false    | ''  | '' | ''
-          abc          | false    | b   | '' | ''
-          ab ab>abc    | false    | b   | '' | ''
-          abc          | false    | bc  | a  | bc
-          abc>bc bc    | false    | bc  | '' | bc
-          abc abc>abcd | false    | bd  | '' | bd
-          abcde        | false    | ce  | b  | ce
-          abcde        | true     | ce  | '' | ''
+          # in force   | pre-vote | yes | needs confirmation
+          a            | false    | ''  | false
+          abc          | false    | b   | false
+          ab ab>abc    | false    | b   | false
+          abc>bc bc    | false    | bc  | true
+          abc abc>abcd | false    | bd  | true
+          abcde        | false    | ce  | true
+          abcdefg      | false    | ceg | true
+          abcde        | true     | ce  | false
           """)
-  void givenRoundThatIsWon_whenSeveralOthersVoted_thenTheSameVotersMustConfirmOnce(
-      String inForce, boolean preVote, String yes, String no, String askedAgain) {
+  void givenRoundThatIsWon_whenSeveralOthersVoted_thenItNeedsConfirmation(
+      String inForce, boolean preVote, String yes, boolean needsConfirmation) {
     VoteCount round = grant(candidacy(inForce).round(5, preVote), yes);
-    ids(no).forEach(voter -> round.refuse(voter, "says no"));
-
-    Optional<VoteCount> confirmation = round.confirmation();
 
     assertThat(round.isWon()).isTrue();
-    assertThat(confirmation.map(VoteCount::awaited).orElse(List.of())).isEqualTo(ids(askedAgain));
-    assertThat(confirmation.isPresent()).isEqualTo(!askedAgain.isEmpty());
-    confirmation.ifPresent(again -> {
-      assertThat(again.request()).isEqualTo(round.request());
-      assertThat(again.isWon()).isFalse();
-      assertThat(grant(again, askedAgain).isWon()).isTrue();
-      assertThat(again.confirmation()).isEmpty();
-    });
+    assertThat(round.confirmation().map(VoteCount::request))
+        .isEqualTo(needsConfirmation ? Optional.of(round.request()) : Optional.empty());
   }
 
-  @Test
-  void givenVoterThatDoesNotConfirm_whenCounted_thenNoOtherTakesItsPlace() {
-    VoteCount round = round("abcde");
-    round.refuse(id("b"), "cannot be reached");
-    VoteCount again = grant(round, "cd").confirmation().orElseThrow();
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # in force | voted | votes again | after a restart | won
+          abcde      | cd    | cd          | ''              | true
+          abcde      | cd    | bcd         | e               | true
+          abcde      | cd    | ''          | ''              | false
+          abcde      | cd    | bce         | ''              | false
+          abcde      | cd    | c           | d               | false
+          abcdefg    | bcd   | cd          | ''              | false
+          abcd>abc   | bd    | b           | ''              | false
+          """)
+  void givenConfirmation_whenCounted_thenOnlyVotesThatWereHeldThroughoutCount(
+      String inForce, String voted, String again, String restarted, boolean won) {
+    VoteCount round = grant(round(inForce), voted).confirmation().orElseThrow();
 
-    grant(again, "c").refuse(id("d"), "has a new disk");
+    grant(round, again);
+    ids(restarted).forEach(id -> round.add(id, new VoteResponse(id, 2, true, 5, at("4.7"))));
 
-    assertThat(again.isLost()).isTrue();
-    assertThat(again.missingVotes())
-        .isEqualTo("b cannot be reached; d has a new disk; e did not respond in time");
+    assertThat(round.isWon()).isEqualTo(won);
+    assertThat(round.confirmation()).isEmpty();
+    ids(restarted)
+        .forEach(id ->
+            assertThat(round.missingVotes()).contains(id + " voted late, or has restarted since"));
   }
 
   private static VoteCount grant(VoteCount round, String voters) {
-    ids(voters).forEach(voter -> round.add(voter, new VoteResponse(voter, true, 5, at("4.7"))));
+    ids(voters).forEach(voter -> round.add(voter, new VoteResponse(voter, 1, true, 5, at("4.7"))));
     return round;
   }
 

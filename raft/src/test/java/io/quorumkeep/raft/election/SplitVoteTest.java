@@ -29,7 +29,7 @@ class SplitVoteTest {
             new VoteRequest(A, 5, new LogPosition(4, 7), preVote),
             new Voters(Set.of(A, B, new PeerId("c")), Set.of()));
 
-    round.add(B, new VoteResponse(B, /* granted= */ false, 5, new LogPosition(4, indexOfB)));
+    round.add(B, new VoteResponse(B, 1, /* granted= */ false, 5, new LogPosition(4, indexOfB)));
 
     assertThat(round.timeoutNanos(500, 700, random)).isEqualTo(nanos);
   }

@@ -40,10 +40,10 @@ class VoterStateTest {
       boolean granted,
       long after) {
     VoterState voter =
-        new VoterState(id("a"), 5, votedFor, leader, leader != null, at("4.7"), false);
+        new VoterState(id("a"), 1, 5, votedFor, leader, leader != null, at("4.7"), false);
 
     assertThat(voter.decide(new VoteRequest(id("b"), term, at(log), false)))
-        .isEqualTo(new VoteResponse(id("a"), granted, after, at("4.7")));
+        .isEqualTo(new VoteResponse(id("a"), 1, granted, after, at("4.7")));
   }
 
   @ParameterizedTest
@@ -63,16 +63,16 @@ class VoterStateTest {
           """)
   void givenPreVote_whenDecided_thenOnlyAVoterWithoutALeaderGrantsItAndAdoptsTheTerm(
       long term, String log, @Nullable PeerId leader, boolean hears, boolean granted, long after) {
-    VoterState voter = new VoterState(id("a"), 5, id("c"), leader, hears, at("4.7"), false);
+    VoterState voter = new VoterState(id("a"), 1, 5, id("c"), leader, hears, at("4.7"), false);
 
     assertThat(voter.decide(new VoteRequest(id("b"), term, at(log), true)))
-        .isEqualTo(new VoteResponse(id("a"), granted, after, at("4.7")));
+        .isEqualTo(new VoteResponse(id("a"), 1, granted, after, at("4.7")));
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void givenSnapshotThatIsBeingInstalled_whenAsked_thenRefused(boolean preVote) {
-    VoterState voter = new VoterState(id("a"), 5, null, null, false, at("4.7"), true);
+    VoterState voter = new VoterState(id("a"), 1, 5, null, null, false, at("4.7"), true);
 
     assertThat(voter.decide(new VoteRequest(id("b"), 6, at("5.9"), preVote)).granted()).isFalse();
   }

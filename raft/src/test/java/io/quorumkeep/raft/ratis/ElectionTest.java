@@ -416,6 +416,21 @@ class ElectionTest {
   }
 
   @Test
+  void givenVoter_whenItRestarts_thenOnlyThatChangesItsIncarnation() {
+    try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
+      cluster.settle(THREE);
+      long first = incarnation(cluster);
+      assertThat(incarnation(cluster)).isEqualTo(first);
+
+      cluster.crash("n3");
+      cluster.start("n3");
+      cluster.settle(THREE);
+
+      assertThat(incarnation(cluster)).isNotEqualTo(first);
+    }
+  }
+
+  @Test
   void givenWinnerThatCannotLead_whenItFails_thenItSaysWhyAndAnotherLeads() {
     try (ScriptedCluster cluster = new ScriptedCluster(directory, 3, 3)) {
       cluster.settle(THREE);
@@ -701,6 +716,18 @@ class ElectionTest {
       return Status.Code.OK;
     } catch (StatusRuntimeException e) {
       return e.getStatus().getCode();
+    }
+  }
+
+  /** Asks n3. */
+  private static long incarnation(ScriptedCluster cluster) {
+    ManagedChannel channel = cluster.files().connect("n1", "n3");
+    try {
+      var stub = RaftServerProtocolServiceGrpc.newBlockingStub(channel);
+      return VoteMessages.decode(stub.requestVote(request(cluster, "n1", "n3", 0, true)))
+          .incarnation();
+    } finally {
+      channel.shutdownNow();
     }
   }
 
