@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +78,10 @@ final class ProcessMemory {
     private final List<Copy> found = new ArrayList<>();
     private final List<byte[]> secrets;
     private final Map<Long, Integer> byBeginning = new HashMap<>();
-    private final BitSet beginnings = new BitSet(1 << Character.SIZE);
+
+    /** Which pairs of bytes begin a secret. It is read for each byte, so that must take no call. */
+    private final boolean[] firstPairs = new boolean[1 << Character.SIZE];
+
     private final byte[] chunk = new byte[CHUNK];
     private final int longest;
     private final int mask;
@@ -89,9 +91,9 @@ final class ProcessMemory {
       this.mask = mask;
       this.longest = secrets.stream().mapToInt(secret -> secret.length).max().orElseThrow();
       for (int i = 0; i < secrets.size(); i++) {
-        long beginning = (long) LONG.get(secrets.get(i), 0);
-        byBeginning.put(beginning, i);
-        beginnings.set((char) beginning);
+        byte[] secret = secrets.get(i);
+        byBeginning.put((long) LONG.get(secret, 0), i);
+        firstPairs[(char) (secret[0] << Byte.SIZE | (secret[1] & 0xff))] = true;
       }
     }
 
@@ -121,9 +123,8 @@ final class ProcessMemory {
 
     private void search(int length, long address, String name) {
       for (int i = 0; i + Long.BYTES <= length; i++) {
-        long here = (long) LONG.get(chunk, i) ^ mask;
-        if (beginnings.get((char) here)) {
-          Integer secret = byBeginning.get(here);
+        if (firstPairs[(char) ((chunk[i] << Byte.SIZE | (chunk[i + 1] & 0xff)) ^ mask)]) {
+          Integer secret = byBeginning.get((long) LONG.get(chunk, i) ^ mask);
           if (secret != null && isAt(i, length, secrets.get(secret))) {
             found.add(new Copy(secret, address + i, name));
           }
