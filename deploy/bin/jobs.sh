@@ -18,12 +18,14 @@ is_among() { # WORD WORD …
 }
 
 # The kind decides when a job runs, and beside which others:
-#   source    first, because it needs no build, or replaces it
-#   build     next and alone: it builds, and tests what it has built
-#   unit      two at a time, and not beside clusters, whose many threads would make its calls time out
-#   cluster   two at a time
-#   compute   beside the clusters, at a lower priority
-#   alone     last, and with nothing beside it, because it measures time or needs the whole machine
+#   source      first, because it needs no build, or replaces it
+#   build       next and alone: it builds, and tests what it has built
+#   unit        two at a time, and not beside clusters, whose many threads would make its calls time out
+#   cluster     two at a time
+#   compute     beside the clusters, at a lower priority
+#   foreground  after the clusters: it mostly waits, but must get a CPU at once when it needs one
+#   background  beside that, at the lowest priority
+#   alone       last, and with nothing beside it, because it measures time or needs the whole machine
 plan_jobs() { # PART KIND JOB …
   local job
   for job in "${@:3}"; do
@@ -91,7 +93,10 @@ start_job() { # INDEX
   } </dev/null 7>&- &
   job_groups[$1]=$!
   set +m
-  [ "${job_kinds[$1]}" != compute ] || renice -n 5 -g $! >/dev/null || say "\"$job\" runs at the usual priority"
+  case ${job_kinds[$1]} in
+    compute) renice -n 5 -g $! ;;
+    background) renice -n 19 -g $! ;;
+  esac >/dev/null || say "\"$job\" runs at the usual priority"
 }
 
 finish_job() { # INDEX
@@ -124,7 +129,7 @@ sample_jvms() {
 
 has_room_for() { # KIND
   local index same=0 most=2
-  case $1 in build | alone) most=1 ;; esac
+  case $1 in build | foreground | background | alone) most=1 ;; esac
   for index in "${!job_groups[@]}"; do [ "${job_kinds[index]}" != "$1" ] || same=$((same + 1)); done
   [ $same -lt $most ] && [ ${#job_groups[@]} -lt 3 ]
 }

@@ -10,9 +10,9 @@ plan_part() { # PART
     static) plan_jobs static source static lint siem site ;;
     first) plan_jobs first build first ;;
     unit)
-      # Beside another job, the leaders of these tests miss heartbeats and are replaced.
-      plan_jobs unit alone "slow_tests raft"
-      for each in node integration-tests client/cli $(list_modules); do
+      # Beside another job of the same priority, the leaders of these tests miss heartbeats and are replaced.
+      plan_jobs unit foreground "slow_tests raft"
+      for each in node integration-tests client/cli deploy $(list_modules); do
         ! has_slow_tests "$each" || plan_jobs unit unit "slow_tests $each"
       done
       ;;
@@ -29,14 +29,10 @@ plan_part() { # PART
       ;;
     packaging)
       plan_jobs packaging cluster "scenarios releases" readme "demo tour" oldest_jdk
-      plan_jobs packaging unit "libraries build columns"
+      plan_jobs packaging background "libraries build columns"
       plan_jobs packaging compute packages
       ;;
-    ci)
-      # As the last job of its kind, this one would leave a core idle for minutes.
-      plan_jobs packaging unit "libraries build columns"
-      for each in "${ci_parts[@]}"; do plan_part "$each"; done
-      ;;
+    ci) for each in "${ci_parts[@]}"; do plan_part "$each"; done ;;
     rest)
       for each in "${ci_parts[@]}"; do
         case $each in first | interop) ;; *) plan_part "$each" ;; esac
