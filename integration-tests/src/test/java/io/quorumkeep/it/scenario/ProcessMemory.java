@@ -93,7 +93,7 @@ final class ProcessMemory {
       for (int i = 0; i < secrets.size(); i++) {
         byte[] secret = secrets.get(i);
         byBeginning.put((long) LONG.get(secret, 0), i);
-        firstPairs[(char) (secret[0] << Byte.SIZE | (secret[1] & 0xff))] = true;
+        firstPairs[(char) ((secret[0] << Byte.SIZE) | (secret[1] & 0xff))] = true;
       }
     }
 
@@ -123,7 +123,7 @@ final class ProcessMemory {
 
     private void search(int length, long address, String name) {
       for (int i = 0; i + Long.BYTES <= length; i++) {
-        if (firstPairs[(char) ((chunk[i] << Byte.SIZE | (chunk[i + 1] & 0xff)) ^ mask)]) {
+        if (firstPairs[(char) (((chunk[i] << Byte.SIZE) | (chunk[i + 1] & 0xff)) ^ mask)]) {
           Integer secret = byBeginning.get((long) LONG.get(chunk, i) ^ mask);
           if (secret != null && isAt(i, length, secrets.get(secret))) {
             found.add(new Copy(secret, address + i, name));
