@@ -23,7 +23,7 @@ is_among() { # WORD WORD …
 #   unit        two at a time, and not beside clusters, whose many threads would make its calls time out
 #   cluster     two at a time
 #   compute     beside the clusters, at a lower priority
-#   foreground  after the clusters: it mostly waits, but must get a CPU at once when it needs one
+#   foreground  after the clusters, one at a time: it mostly waits, but must get a CPU at once when it needs one
 #   background  beside that, at the lowest priority
 #   alone       last, and with nothing beside it, because it measures time or needs the whole machine
 plan_jobs() { # PART KIND JOB …

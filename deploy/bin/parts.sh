@@ -12,7 +12,9 @@ plan_part() { # PART
     unit)
       # Beside another job of the same priority, the leaders of these tests miss heartbeats and are replaced.
       plan_jobs unit foreground "slow_tests raft"
-      for each in node integration-tests client/cli deploy $(list_modules); do
+      # The job in the background outlasts those, and uses only one core.
+      ! has_slow_tests deploy || plan_jobs unit foreground "slow_tests deploy"
+      for each in node integration-tests client/cli $(list_modules); do
         ! has_slow_tests "$each" || plan_jobs unit unit "slow_tests $each"
       done
       ;;
