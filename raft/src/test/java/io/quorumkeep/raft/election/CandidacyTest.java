@@ -159,6 +159,15 @@ class CandidacyTest {
             assertThat(round.missingVotes()).contains(id + " voted late, or has restarted since"));
   }
 
+  @Test
+  void givenConfirmation_whenAVoterRefuses_thenItsOwnReasonIsListed() {
+    VoteCount round = grant(round("abcde"), "cd").confirmation().orElseThrow();
+
+    round.add(id("b"), new VoteResponse(id("b"), 1, false, 5, at("4.8")));
+
+    assertThat(round.missingVotes()).startsWith("b has a newer log;");
+  }
+
   private static VoteCount grant(VoteCount round, String voters) {
     ids(voters).forEach(voter -> round.add(voter, new VoteResponse(voter, 1, true, 5, at("4.7"))));
     return round;
