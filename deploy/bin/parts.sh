@@ -12,7 +12,7 @@ plan_part() { # PART
     unit)
       # Beside another job of the same priority, the leaders of these tests miss heartbeats and are replaced.
       plan_jobs unit foreground "slow_tests raft"
-      # The job in the background outlasts those, and uses only one core.
+      # The libraries take longer than the Raft tests, and leave a core free for this job.
       ! has_slow_tests deploy || plan_jobs unit foreground "slow_tests deploy"
       for each in node integration-tests client/cli $(list_modules); do
         ! has_slow_tests "$each" || plan_jobs unit unit "slow_tests $each"

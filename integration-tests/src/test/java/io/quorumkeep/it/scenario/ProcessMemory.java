@@ -79,7 +79,7 @@ final class ProcessMemory {
     private final List<byte[]> secrets;
     private final Map<Long, Integer> byBeginning = new HashMap<>();
 
-    /** Which pairs of bytes begin a secret. It is read for each byte, so that must take no call. */
+    /** Which pairs of bytes begin a secret. A plain array, because it is read for every byte. */
     private final boolean[] firstPairs = new boolean[1 << Character.SIZE];
 
     private final byte[] chunk = new byte[CHUNK];

@@ -20,8 +20,9 @@ import java.util.stream.Stream;
  *
  * <p>A silent voter may be a candidate that holds a vote of the old disk, in a term that nobody
  * else knows. It won a pre-vote first, which left a quorum in the term before ({@link VoterState}).
- * So it is at most one term ahead, unless several disks are lost during its election. Safety does
- * not depend on that bound, because such a vote {@linkplain VoteCount#confirmation elects nobody}.
+ * So it is at most one term ahead, unless several disks are lost during its election. Only
+ * candidates on older builds depend on that bound. The others must {@linkplain
+ * VoteCount#confirmation confirm} their votes.
  */
 final class TermSurvey {
   private final PeerId self;
